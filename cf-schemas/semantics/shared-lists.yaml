@@ -14,6 +14,8 @@
 #   default:       the entries that AWS creates itself. They go when the program first sets the list.
 #   secret:        the properties that are marked as secret in a foreign entry, because its own resource often has them so.
 #   filled-by:     the CloudFormation types that add entries, directly or through their service.
+#   separate:      one of those types whose properties are the entry, and its property with the id of the list's resource.
+#                  Its delete is skipped if the program lists the same entry inline.
 #
 # `evidence` is `seen` if the source reports that a read returns foreign entries, and `inferred` otherwise. The rows are
 # model-written, from a search of all schemas for types whose properties, name or permissions match another type's list.
@@ -31,6 +33,7 @@
   key: [LifecycleHookName]
   secret: [NotificationMetadata]
   filled-by: [AWS::AutoScaling::LifecycleHook]
+  separate: [AWS::AutoScaling::LifecycleHook, AutoScalingGroupName]
   source: classify.ts
   evidence: seen
 - type: AWS::EC2::IPAMPool
@@ -66,6 +69,7 @@
   ip-permission: true
   default: [{ IpProtocol: "-1", CidrIp: 0.0.0.0/0 }, { IpProtocol: "-1", CidrIpv6: "::/0" }]
   filled-by: [AWS::EC2::SecurityGroupEgress]
+  separate: [AWS::EC2::SecurityGroupEgress, GroupId]
   source: classify.ts, recording EC2.SecurityGroup.SgIngressRemoved
   evidence: seen
 - type: AWS::EC2::SecurityGroup
@@ -76,6 +80,7 @@
   caseless: [IpProtocol, SourceSecurityGroupName]
   ip-permission: true
   filled-by: [AWS::EC2::SecurityGroupIngress]
+  separate: [AWS::EC2::SecurityGroupIngress, GroupId]
   source: https://github.com/go-to-k/cdk-real-drift/pull/430
   evidence: seen
 - type: AWS::ECS::Cluster
@@ -125,6 +130,7 @@
   key: [PolicyName]
   caseless: [PolicyName]
   filled-by: [AWS::IAM::GroupPolicy, AWS::IAM::Policy]
+  separate: [AWS::IAM::GroupPolicy, GroupName]
   source: the resource schemas
   evidence: inferred
 - type: AWS::IAM::ManagedPolicy
@@ -156,6 +162,7 @@
   key: [PolicyName]
   caseless: [PolicyName]
   filled-by: [AWS::IAM::RolePolicy, AWS::IAM::Policy]
+  separate: [AWS::IAM::RolePolicy, RoleName]
   source: recording IAM.Role.BuildRoleB7C66CB2
   evidence: seen
 - type: AWS::IAM::User
@@ -175,6 +182,7 @@
   key: [PolicyName]
   caseless: [PolicyName]
   filled-by: [AWS::IAM::UserPolicy, AWS::IAM::Policy]
+  separate: [AWS::IAM::UserPolicy, UserName]
   source: the resource schemas
   evidence: inferred
 - type: AWS::MediaConnect::Bridge
@@ -193,12 +201,14 @@
   path: MediaStreams
   key: [MediaStreamName]
   filled-by: [AWS::MediaConnect::FlowMediaStream]
+  separate: [AWS::MediaConnect::FlowMediaStream, FlowArn]
   source: the resource schemas
   evidence: inferred
 - type: AWS::MediaConnect::Flow
   path: VpcInterfaces
   key: [Name]
   filled-by: [AWS::MediaConnect::FlowVpcInterface]
+  separate: [AWS::MediaConnect::FlowVpcInterface, FlowArn]
   source: the resource schemas
   evidence: inferred
 # The CDK adds notifications with a custom resource.
@@ -226,6 +236,7 @@
   caseless: [Protocol]
   secret: [Endpoint]
   filled-by: [AWS::SNS::Subscription]
+  separate: [AWS::SNS::Subscription, TopicArn]
   source: recording SNS.Topic.Alerts91F83244, UpdateHandler.java of aws-cloudformation-resource-providers-sns
   evidence: seen
 - type: AWS::VpcLattice::TargetGroup

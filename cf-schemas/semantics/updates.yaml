@@ -19,18 +19,20 @@
 #   tags-only:      the row applies only to an update that sends nothing but tags, not even another write-only input.
 #                   It does not apply after a failure, or if the schema rejects what the read has at its paths, which
 #                   are top-level. The patch then has no operation in them.
+#   effect:         what any other update does to the resource by sending them. The preview warns about it.
 # A row whose `when` or `tags-only` is unmet counts as absent, also under `ignoreChanges`.
 not-resent:
-  # Resent values reboot the broker.
   - type: AWS::AmazonMQ::Broker
     paths: [Configuration, EngineVersion, Users]
     tags-only: true
+    effect: reboots the broker
     source: https://github.com/go-to-k/cdkd/issues/6788
     evidence: seen
+  # An import of the definition deletes the methods and responses that are declared beside it.
   - type: AWS::ApiGateway::RestApi
     paths: [Body, BodyS3Location]
-    if-ignored: true
-    source: API Gateway API reference, PutRestApi
+    unless-changed: [Mode, Parameters]
+    source: API Gateway API reference, PutRestApi; https://github.com/aws/aws-cdk/issues/24601
     evidence: inferred
   - type: AWS::ApiGatewayV2::Api
     paths: [Body, BodyS3Location]
@@ -105,20 +107,20 @@ not-resent:
     paths: [AddSubnetIds, RemoveSubnetIds]
     source: aws-cloudformation/aws-cloudformation-resource-providers-transitgateway@0f3447c9 aws-ec2-transitgatewayvpcattachment Update.java
     evidence: handler
-  # A resent list modifies each tunnel.
   - type: AWS::EC2::VPNConnection
     paths: [VpnTunnelOptionsSpecifications]
     tags-only: true
+    effect: modifies each tunnel
     source: https://github.com/go-to-k/cdkd/issues/6788
     evidence: seen
   - type: AWS::ECS::Service
     paths: [ForceNewDeployment]
     source: ECS API reference, UpdateService
     evidence: inferred
-  # Resent options start a deployment.
   - type: AWS::ElasticBeanstalk::Environment
     paths: [OptionSettings]
     tags-only: true
+    effect: starts a deployment
     source: https://github.com/go-to-k/cdkd/issues/6788
     evidence: seen
   - type: AWS::FSx::StorageVirtualMachine
@@ -132,10 +134,10 @@ not-resent:
     unless-changed: [EnableKeyRotation]
     source: aws-cloudformation/aws-cloudformation-resource-providers-kms@f2d71685 key BaseHandlerStd.java
     evidence: handler
-  # Resent values restart the application.
   - type: AWS::KinesisAnalyticsV2::Application
     paths: [ApplicationConfiguration, RunConfiguration]
     tags-only: true
+    effect: restarts the application
     source: https://github.com/go-to-k/cdkd/issues/6821
     evidence: seen
   # Only UpdateFunctionCode sets the architecture.
@@ -231,6 +233,7 @@ not-resent:
   - type: AWS::Route53Resolver::FirewallDomainList
     paths: [Domains]
     tags-only: true
+    effect: replaces the list of domains
     source: https://github.com/go-to-k/cdkd/issues/6788
     evidence: seen
   # A new version of the document needs its attachments.
@@ -242,6 +245,7 @@ not-resent:
   # The handler would generate a new password.
   - type: AWS::SecretsManager::Secret
     paths: [GenerateSecretString]
+    one-time: true
     source: https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/2210
     evidence: inferred
   # A resent value undoes a rotation. Without it, the handler gets the two models of a template that sets no value, and
@@ -263,6 +267,7 @@ not-resent:
   - type: AWS::Synthetics::Canary
     paths: [Code]
     tags-only: true
+    effect: deploys the code
     source: https://github.com/go-to-k/cdkd/issues/6788
     evidence: seen
 
@@ -976,6 +981,13 @@ excluded:
     key: Name
     source: https://github.com/go-to-k/cdk-real-drift/issues/1752
     evidence: seen
+  - type: AWS::GuardDuty::Detector
+    paths: [Features]
+    entry: { Name: RUNTIME_MONITORING, Status: DISABLED }
+    key: Name
+    items: [EKS_RUNTIME_MONITORING]
+    source: GuardDuty API reference, DetectorFeatureConfiguration
+    evidence: inferred
   - type: AWS::Kinesis::Stream
     paths: [ShardCount]
     when: StreamModeDetails/StreamMode
@@ -1266,6 +1278,36 @@ kept:
   - type: AWS::IAM::OIDCProvider
     paths: [ThumbprintList]
     source: https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/2092
+    evidence: inferred
+
+# Top-level versions and sizes that AWS never lowers. A refresh keeps the program's value if AWS has a higher one, and
+# warns. A wrong row leaves that drift unrepaired.
+growing:
+  - type: AWS::EC2::Volume
+    paths: [Size]
+    source: EC2 API reference, ModifyVolume
+    evidence: inferred
+  - type: AWS::EKS::Cluster
+    paths: [Version]
+    source: EKS API reference, UpdateClusterVersion
+    evidence: inferred
+  - type: AWS::RDS::DBCluster
+    paths: [AllocatedStorage, EngineVersion]
+    source: RDS API reference, ModifyDBCluster
+    evidence: inferred
+  - type: AWS::RDS::DBInstance
+    paths: [AllocatedStorage, EngineVersion]
+    source: RDS API reference, ModifyDBInstance
+    evidence: inferred
+
+# Lists of strings that the schema calls unordered, but whose order counts under one setting. Reordering one is an edit.
+#   when, is: as in `not-resent`, for the new inputs.
+ordered:
+  - type: AWS::Batch::ComputeEnvironment
+    paths: [ComputeResources/InstanceTypes]
+    when: ComputeResources/AllocationStrategy
+    is: [BEST_FIT_PROGRESSIVE_ORDERED]
+    source: Batch API reference, ComputeResource
     evidence: inferred
 
 # Entries that the inputs of an import omit, because a program that lists them could not be updated. The checkpoint has them.

@@ -26,6 +26,7 @@ pub struct SharedList<Evidence = String> {
     #[serde(default)]
     pub secret: Vec<String>,
     pub filled_by: Vec<String>,
+    pub separate: Option<(String, String)>,
     pub source: String,
     pub evidence: Evidence,
 }

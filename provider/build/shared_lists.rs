@@ -18,6 +18,8 @@ pub fn emit(table: &Table) -> TokenStream {
         let caseless = strings(&row.caseless);
         let [filled_in, alias] = [&row.filled_in, &row.alias].map(|field| option(field.as_ref()));
         let secret = strings(&row.secret);
+        let separate =
+            row.separate.as_ref().map_or(quote!(None), |(cfn_type, owner)| quote!(Some((#cfn_type, #owner))));
         let default = row.default.iter().map(|entry| {
             let members = entry.iter().map(|(name, value)| quote!((#name, #value)));
             quote!(&[#(#members),*])
@@ -32,6 +34,7 @@ pub fn emit(table: &Table) -> TokenStream {
             ip_permission: #ip_permission,
             default: &[#(#default),*],
             secret: #secret,
+            separate: #separate,
         })
     });
     array("LISTS", &quote!(SharedList), rows)

@@ -28,6 +28,8 @@ pub struct Table {
     rejected_items: Vec<Row>,
     rejected_defaults: Vec<Row>,
     kept: Vec<Row>,
+    growing: Vec<Row>,
+    ordered: Vec<Row>,
     not_imported: Vec<Row>,
 }
 
@@ -59,6 +61,7 @@ struct Row {
     mentions: Option<String>,
     reset: Option<String>,
     advice: Option<String>,
+    effect: Option<String>,
     #[serde(default)]
     entries: bool,
     #[serde(default)]
@@ -108,6 +111,8 @@ pub fn emit(table: &Table) -> TokenStream {
         rows("REJECTED_ITEMS", &table.rejected_items),
         rows("REJECTED_DEFAULTS", &table.rejected_defaults),
         rows("KEPT", &table.kept),
+        rows("GROWING", &table.growing),
+        rows("ORDERED", &table.ordered),
         rows("NOT_IMPORTED", &table.not_imported),
     ])
 }
@@ -128,8 +133,8 @@ fn literal(row: &Row, when: Option<&String>) -> TokenStream {
     let [paths, is, unless_changed, if_changed, items] =
         [&row.paths, &row.is, &row.unless_changed, &row.if_changed, &row.items].map(|field| strings(field));
     let when = option(when);
-    let [value, mentions, reset, advice, of] =
-        [&row.value, &row.mentions, &row.reset, &row.advice, &row.of].map(|field| option(field.as_ref()));
+    let [value, mentions, reset, advice, effect, of] =
+        [&row.value, &row.mentions, &row.reset, &row.advice, &row.effect, &row.of].map(|field| option(field.as_ref()));
     let only = row.only.iter().map(|only| match only {
         Only::First => quote!(Only::First),
         Only::Removal => quote!(Only::Removal),
@@ -155,6 +160,7 @@ fn literal(row: &Row, when: Option<&String>) -> TokenStream {
         mentions: #mentions,
         reset: #reset,
         advice: #advice,
+        effect: #effect,
         entries: #entries,
         entry: &[#(#entry),*],
         key: #key,

@@ -12,8 +12,14 @@ pub const IMPORTED: &str = "__imported";
 /// Marks a checkpoint that an import read from AWS, until an update replaces it with a program's inputs.
 pub(crate) const UNCLAIMED: &str = "__unclaimed";
 
-/// Marks a resource whose write-only values may differ from the checkpoint, until an update has sent them.
+/// The inputs whose write-only values may differ from the checkpoint, until an update has sent them.
 pub(crate) const UNSENT: &str = "__unsent";
+
+/// The program's version of the inputs in which a refresh has stored a change beside a write-only secret.
+pub(crate) const ORIGINALS: &str = "__originals";
+
+/// In the engine's inputs: the number of items that a program has listed in the resource's shared lists.
+pub(crate) const LISTED: &str = "__listed";
 
 /// The key of the record of [`crate::state::last_write`].
 pub(crate) const LAST_WRITE: &str = "__lastWrite";
@@ -82,5 +88,5 @@ pub(crate) fn is_reserved(key: &str) -> bool {
 
 /// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
 pub(crate) fn is_envelope(key: &str) -> bool {
-    matches!(key, INPUTS | LAST_WRITE | EXPECTED | FOREIGN | PREVIOUS | REPLACED | UNFINISHED)
+    matches!(key, INPUTS | LAST_WRITE | EXPECTED | ORIGINALS | FOREIGN | PREVIOUS | REPLACED | UNFINISHED)
 }

@@ -56,6 +56,8 @@ pub(crate) struct Step {
     pub(crate) findings: Vec<CheckFailure>,
     /// Whether this run has imported the resource. A preview does not store that record, so no consent can name it.
     pub(crate) is_imported: bool,
+    /// The id and the outputs that a failed Update has left.
+    pub(crate) failed_update: Option<(String, Map)>,
     /// The consent that the first refused Delete has printed.
     pub(crate) printed_consent: Option<String>,
     /// Between a Check and its Diff: whether an input is unknown as a whole.
@@ -129,6 +131,7 @@ pub(crate) struct Planned {
 impl Step {
     pub(crate) fn checked(&mut self, inputs: &Map) {
         self.check = Some(has_unknown_input(inputs));
+        self.failed_update = None;
         self.is_incomplete = false;
     }
 
@@ -165,6 +168,11 @@ impl Step {
     /// Records the success of that call. A dry run has none: if a Delete follows it, the engine has skipped the step.
     pub(crate) fn succeeded(&mut self) {
         self.is_incomplete = false;
+        self.failed_update = None;
+    }
+
+    pub(crate) fn failed_outputs(&self, id: &str) -> Option<Map> {
+        self.failed_update.as_ref().filter(|(own, _)| own == id).map(|(_, outputs)| outputs.clone())
     }
 
     /// Records a Create or an Update that left the resource `id`. Returns the id of the entry that it replaces.

@@ -7,6 +7,7 @@ Each edit is made in both directions, against a Cloud Control that returns what 
 The provider gets the calls of a deployment, and has its default settings. The handler must get the model that a fresh
 create sends, and the next plan must be empty. A replacement passes only if a create-only value changed, and a warning
 only if it names the property. Only a replacement may stop, and the consent that its error prints must let it pass.
+Each edit of a policy is repeated after someone has added a Deny to it, which the update must not remove.
 The exceptions, in provider/compat/real-edits.tsv, would delete a resource for a successor that violates its schema.
 """
 
@@ -34,6 +35,8 @@ import yaml
 SAMPLE_PAIRS = 350
 CONSENTED = "replaced with a consent"
 INVALID = "stopped for an invalid successor"
+DENY_KEPT, DENY_STOPS = "kept an added Deny", "stopped for an added Deny"
+DENY = {"Sid": "AddedByHand", "Effect": "Deny", "Action": "*", "Resource": "*"}
 PASSING = ("updated", "updated with a warning", "equivalent", "replaced", CONSENTED, "lost with a warning")
 CONSENT = re.compile(r"pulumi config set --path 'aws-native:allowDataLossOnce\.(\w+)' '(.+)' --stack ")
 RUNS = itertools.count()
@@ -125,6 +128,21 @@ def mentions(message: str, difference: str) -> bool:
     return bool(re.search(rf"\b{name}\b", message, re.IGNORECASE))
 
 
+def add_deny(live: Any, wanted: Any) -> bool:
+    """Adds the statement to the first policy of `live` that the edit changes and keeps. Returns whether there is one."""
+    if live == wanted:
+        return False
+    if isinstance(live, dict) and isinstance(wanted, dict):
+        if "Statement" in live and "Statement" in wanted:
+            statements = live["Statement"]
+            live["Statement"] = [*(statements if isinstance(statements, list) else [statements]), DENY]
+            return True
+        # Another name makes it another policy, whose removal the plan shows.
+        is_same = live.get("PolicyName") == wanted.get("PolicyName")
+        return is_same and any(add_deny(value, wanted.get(name)) for name, value in live.items())
+    return isinstance(live, list) and isinstance(wanted, list) and any(map(add_deny, live, wanted))
+
+
 class Trial:
     """One pair against a provider, with the calls that the engine would make."""
 
@@ -136,7 +154,12 @@ class Trial:
     def run(self) -> dict[str, Verdict]:
         try:
             old, new = self.create(self.pair["old"]), self.create(self.pair["new"])
-            return {"forward": self.edit(old, new), "back": self.edit(new, old)}
+            verdicts = {}
+            for direction, (first, second) in {"forward": (old, new), "back": (new, old)}.items():
+                verdicts[direction] = self.edit(first, second)
+                if verdicts[direction].kind.startswith("updated") and (verdict := self.edit_beside_deny(first, second)):
+                    verdicts[f"{direction} with a Deny"] = verdict
+            return verdicts
         except (wire.Failure, Rejected) as error:
             return dict.fromkeys(("forward", "back"), Verdict("error", str(error)))
 
@@ -189,6 +212,20 @@ class Trial:
         if not edits:
             return Verdict("equivalent", warnings)
         return Verdict("updated with a warning" if warnings else "updated", warnings)
+
+    def edit_beside_deny(self, old: Created, fresh: Created) -> Verdict | None:
+        live = without(old.model, self.pair["writeOnly"])
+        # A resource's own `Statement` is a single one, and no policy.
+        if not any(add_deny(value, fresh.model.get(name)) for name, value in live.items()):
+            return None
+        self.begin_run()
+        try:
+            self.deploy(old._replace(model=live), fresh.program)
+        except wire.Failure as error:
+            is_stop = "would overwrite changes" in error.text and not self.cloud.of("UpdateResource")
+            return Verdict(DENY_STOPS) if is_stop else Verdict("failed beside a Deny", error.text)
+        sent = wire.apply_patch(live, self.cloud.patch()) if self.cloud.of("UpdateResource") else live
+        return Verdict(DENY_KEPT) if str(DENY["Sid"]) in json.dumps(sent) else Verdict("removed a Deny", sent)
 
     def deploy(self, old: Created, program: Json) -> tuple[engine.Step, State]:
         self.reset(old.identifier)
@@ -254,7 +291,11 @@ def measure(label: str, binary: Path, pairs: list[Json], verbose: bool) -> set[s
                 counts[kind] += 1
                 if kind in (CONSENTED, INVALID):
                     stops[kind, pair["type"]] += 1
-                passes = kind == INVALID if (pair["id"], direction) in EXPECTED_STOPS else kind in PASSING
+                passes = (
+                    kind == INVALID
+                    if (pair["id"], direction) in EXPECTED_STOPS
+                    else kind in (*PASSING, DENY_KEPT, DENY_STOPS)
+                )
                 if not passes:
                     failed.add(pair["id"])
                 if not passes or (verbose and detail):
@@ -262,6 +303,8 @@ def measure(label: str, binary: Path, pairs: list[Json], verbose: bool) -> set[s
 
     for (kind, type_name), count in sorted(stops.items()):
         print(label, kind, type_name, count, sep="\t")
+    kept, stopped = counts.pop(DENY_KEPT, 0), counts.pop(DENY_STOPS, 0)
+    print(f"{label}, with an added Deny: {stopped} edits stop, and {kept} keep it")
     summary = ", ".join(f"{counts[kind]} {kind}" for kind in dict.fromkeys([*PASSING, *counts]))
     print(f"{label}, {counts.total()} edits: {summary}")
     return failed

@@ -49,7 +49,7 @@ class Sweep(unittest.TestCase):
         rule = LOGS | SHORT
         self.check(append_rule(rule, [rule, TEMP], planned="rules[0].days"), Outcome.PLANNED, passes=True)
         self.check(append_rule(rule, [rule, TEMP], planned="rules[0]"), Outcome.RESET, passes=False)
-        self.check(append_rule(rule, [rule, TEMP], warning="resets rules[0].days"), Outcome.WARNED, passes=True)
+        self.check(append_rule(rule, [rule, TEMP], warning="resets rules[0].days"), Outcome.RESET, passes=False)
         self.check(append_rule(rule, [rule, TEMP], warning="resets rules"), Outcome.RESET, passes=False)
 
     def test_an_omitted_value_must_stay_on_its_own_entry(self) -> None:

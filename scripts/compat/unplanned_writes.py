@@ -1,7 +1,7 @@
 """Changes one value of a recorded resource by hand, and checks that an edit of something else preserves it.
 
 Each trial calls Create, changes the live model, and then calls Check, Diff and Update. The value must stay on its
-entry, unless the plan shows its path, or the run stops or warns about it. unplanned/oracle.py has the exact rules.
+entry, unless the plan shows its path, or the run stops. A warning is no excuse. unplanned/oracle.py has the rules.
 
 For example, a lifecycle rule's expiration is raised in the console, and the program then adds a tag. The expiration
 must stay. The oracle skips a trial in which a second value of the edited list item also changes, if no key identifies

@@ -5,3 +5,4 @@ pub mod patch;
 pub mod plan;
 pub mod predict;
 pub(crate) mod removals;
+mod reordered;

@@ -97,11 +97,11 @@ enum Command {
     ///
     /// A line `step` names every resource that needs a step from you, and never changes the exit status. These show
     /// until they are repaired: a secret or a credential that the state has in clear, an interrupted create, an old
-    /// resource that awaits deletion, with the step that returns to it, and the item of a separate resource that a
-    /// refresh has recorded as inline. A stack output with a credential shows until the refresh, although only the `up`
+    /// resource that awaits deletion, with the step that returns to it, and a resource whose loss a consent in
+    /// `allowDataLossOnce` still allows. A stack output with a credential shows until the refresh, although only the `up`
     /// after it encrypts that output. The others show until this provider has deployed the stack: a failed run,
     /// `emptyOnDelete`, and `replaceWith` with an explicit name. They are found without reading any secret. The state
-    /// does not show lookups, the items that AWS services add, or separate resources in other stacks.
+    /// does not show lookups.
     ///
     /// It warns if Pulumi would use the Go provider for a resource in the state, or if this provider lacks its type.
     /// A check that cannot run prints `not checked` and the reason. In a project, it is no failure if reading the state

@@ -168,6 +168,10 @@ impl Comparison {
         place: Place,
         at: InputPath<'_>,
     ) -> bool {
+        // An old input that equals the read may come from a refresh or an import.
+        if old.is_some_and(|old| old != live && differ_in_dropped_qualifier([old, new], live, place)) {
+            return false;
+        }
         let arns_changed = old.is_some_and(|old| arn::is_dropped(old, new, live));
         self.unless_arns_changed(arns_changed).matches_at(new, live, place, At::live(at))
     }
@@ -338,4 +342,13 @@ pub type Item<'v> = (usize, &'v Value);
 /// Returns the elements of a list, except ignored tags.
 pub fn visible(items: &[Value], place: Place) -> Vec<Item<'_>> {
     items.iter().enumerate().filter(|(_, item)| place.shows_item(item)).collect()
+}
+
+/// Whether a read shows only what two inputs share, as it does with `api` for `api:beta` and `api:live`.
+pub(crate) fn differ_in_dropped_qualifier([old, new]: [&Value; 2], live: &Value, place: Place) -> bool {
+    let qualifier = |input: &'_ Value| {
+        let rest = input.unsecret().as_str()?.strip_prefix(live.unsecret().as_str()?)?;
+        (rest.is_empty() || rest.starts_with(':')).then(|| rest.to_owned())
+    };
+    place.marks.rewrite().is_some() && qualifier(old).zip(qualifier(new)).is_some_and(|(old, new)| old != new)
 }

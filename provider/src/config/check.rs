@@ -7,7 +7,7 @@ use value::{Map, Value};
 use super::parse::Reader;
 use super::{
     AccountGuard, AssumeRole, ConfigError, Endpoints, WebIdentity, attempts, auto_naming, credentials, exclusive_lists,
-    formats, keys, lock, protection, tags,
+    formats, keys, lock, protection, tags, unlisted_items,
 };
 use crate::model::requests::CheckFailure;
 
@@ -55,6 +55,7 @@ fn value_error(key: &str, value: &Value) -> Option<String> {
         "exclusiveLists" => exclusive_lists::read(&reader).map(drop),
         "ignoreRules" => reader.strings(key).map(drop),
         "ignoreTags" => tags::ignored(&reader).map(drop),
+        "unlistedItems" => unlisted_items::read(&values).map(drop),
         "maxRetries" => attempts::read(&reader).map(drop),
         lock::KEY => lock::retry_rate_tokens(&reader).map(drop),
         "profile" | "region" | "sharedCredentialsFile" => reader.text(key).map(drop),

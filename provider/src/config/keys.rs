@@ -17,7 +17,7 @@
 //! It ignores these without a message:
 //!
 //! - `protectData`, `allowDataLoss`, `allowDataLossOnce`, `strictValidation`, `ignoreRules` and `verifyDeletes`.
-//! - `exclusiveLists`, because it treats every list that a program sets as exclusive.
+//! - `exclusiveLists` and `unlistedItems`, because it treats every list that a program sets as exclusive.
 //! - `assumeRoles` and `assumeRoleWithWebIdentity`. It does use a profile's roles, and `AWS_ROLE_ARN` with
 //!   `AWS_WEB_IDENTITY_TOKEN_FILE`.
 //! - `sourceIdentity` in `assumeRole`, so a trust policy that demands one denies the session.
@@ -63,6 +63,7 @@ pub const KEYS: &[&str] = &[
     "skipRequestingAccountId",
     "strictValidation",
     "token",
+    "unlistedItems",
     "verifyDeletes",
 ];
 

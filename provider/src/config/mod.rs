@@ -24,6 +24,7 @@ pub(crate) use ignored_rules::IgnoredRules;
 pub use secret::{NOT_SENDABLE, Secret, sendable};
 pub(crate) use service_names::CALLED_SERVICES;
 pub(crate) use stack::{FORMER_REGION, FormerRegions, StackSettings};
+pub(crate) use unlisted_items::UNLISTED_ITEMS;
 pub use warnings::warnings;
 
 mod account_guard;
@@ -53,6 +54,7 @@ mod secret;
 mod service_names;
 mod stack;
 mod tags;
+mod unlisted_items;
 mod warnings;
 
 /// Looks up an environment variable; empty counts as unset.

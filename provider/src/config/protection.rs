@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 use value::{Map, Urn, Value};
 
 use super::parse::Reader;
-use super::{ConfigError, consent, inherit};
+use super::{ConfigError, UNLISTED_ITEMS, consent, inherit};
 
 /// The key of the copy in an explicit provider's inputs.
 pub(crate) const KEY: &str = "__stackProtection";
@@ -89,12 +89,14 @@ pub(super) fn consents(values: &Map) -> Result<BTreeMap<String, String>, ConfigE
 
 /// The keys that CheckConfig removes from the inputs of the provider `urn`.
 ///
-/// `ignoreChanges` can carry the old copy over. An attached provider gets no `stack_json`, so it needs the consents in
-/// its inputs.
-pub(crate) fn unstored(urn: Option<&Urn>, stack_json: &str) -> impl Iterator<Item = &'static str> {
-    let has_consents = urn.and_then(inherit::default_provider_package) == Some("aws-native")
-        && stack_config(stack_json).contains_key(consent::SETTING);
-    std::iter::once(KEY).chain(has_consents.then_some(consent::SETTING))
+/// `ignoreChanges` can carry the old copy over. An attached provider gets no `stack_json`, so it needs the consents and
+/// answers in its inputs.
+pub(crate) fn unstored(urn: Option<&Urn>, stack_json: &str) -> impl Iterator<Item = &'static str> + use<> {
+    let is_default = urn.and_then(inherit::default_provider_package) == Some("aws-native");
+    let config = stack_config(stack_json);
+    let answers =
+        [consent::SETTING, UNLISTED_ITEMS].into_iter().filter(move |key| is_default && config.contains_key(*key));
+    std::iter::once(KEY).chain(answers)
 }
 
 /// The value of [`KEY`] that CheckConfig gives the provider `urn`. A default provider has the settings themselves.

@@ -7,7 +7,7 @@ use value::{Map, Urn};
 
 use super::consent::Consents;
 use super::protection::{self, Protection};
-use super::{ConfigError, IgnoredRules, inherit, parse, region};
+use super::{ConfigError, IgnoredRules, inherit, parse, region, unlisted_items};
 use crate::diagnostics::commands::{Argument, ProviderFlags};
 
 /// The region that a provider had before a move by release 1.85.1001. A final `?` marks a guess.
@@ -21,6 +21,8 @@ pub(crate) struct StackSettings {
     pub(crate) protects_data: Option<bool>,
     allowed_losses: Vec<String>,
     pub(crate) consents: Consents,
+    /// Whether each item stays.
+    pub(crate) unlisted_items: BTreeMap<String, bool>,
 }
 
 impl StackSettings {
@@ -39,7 +41,8 @@ impl StackSettings {
         let (in_code, deployed) =
             if is_default { (Protection::default(), own) } else { (own, Protection::stored_in(&values)?) };
         let follows_stack = in_code.flag.is_none();
-        let consents = [protection::consents(&values)?, protection::consents(&protection::stack_config(stack_json))?];
+        let config = protection::stack_config(stack_json);
+        let consents = [protection::consents(&values)?, protection::consents(&config)?];
         let of_stack = if follows_stack { run.or_deployed(deployed) } else { Protection::default() };
         Ok(Self {
             is_region_secret: parse::Reader::new(&values).is_secret("region"),
@@ -47,6 +50,7 @@ impl StackSettings {
             ignored_rules: IgnoredRules::read(args, variables)?,
             protects_data: in_code.flag.or(of_stack.flag),
             consents: consents.into_iter().flatten().collect(),
+            unlisted_items: unlisted_items::read(&config)?.into_iter().chain(unlisted_items::read(&values)?).collect(),
             allowed_losses: in_code.into_exemptions().chain(of_stack.into_exemptions()).collect(),
         })
     }

@@ -49,6 +49,8 @@ topics! {
     FAILED_STATUS = 230,
     COPIED_STACK = 231,
     INVALID_SUCCESSOR = 232,
+    GUESSED_SECRET = 233,
+    UNLISTED_ITEM = 234,
 }
 
 impl fmt::Display for Topic {

@@ -4,15 +4,20 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use metadata::view::Resource;
+use value::{PropertyPath, Value};
 
 use super::sides::Sides;
-use super::{DiffRequest, DiffResult, Lifecycle, order};
+use super::{ChangeKind, DiffRequest, DiffResult, Lifecycle, order};
 use crate::change::obstacles;
+use crate::change::patch::{self, Decision, Intent};
 use crate::change::plan::Plan;
 use crate::change::predict::stable::Stable;
 use crate::compare::transforms::report;
 use crate::lifecycle::advice;
+use crate::model::convert;
 use crate::model::ignore_changes::IgnoreChanges;
+use crate::model::place::Object;
+use crate::model::resource_type::ResourceType;
 use crate::state::stored::StoredState;
 use crate::step::DiffKind;
 
@@ -59,6 +64,9 @@ impl Lifecycle<'_> {
         };
 
         let mut warnings = alternatives_to_update(resource, &sides, &plan);
+        for path in dropped_foreign_values(resource_type, &sides, &plan).unwrap_or_default() {
+            plan.detailed.entry(path.to_string()).or_insert(ChangeKind::Delete);
+        }
         warnings.extend(self.misspelled_paths(request));
         warnings.extend(plan.rules_ended.then(|| report::ended(resource)));
         warnings.extend(unowned_values(&sides, &plan));
@@ -92,6 +100,26 @@ impl Lifecycle<'_> {
             return Vec::new();
         }
         advice::ignored::misspelled(self.resource_type.resource, &IgnoreChanges::parse(&request.ignore_changes))
+    }
+}
+
+/// The values that someone has set, and that the edit of their list or object removes. A refresh adds no such value to the inputs, so a
+/// stop in the update would have no way out.
+fn dropped_foreign_values(resource_type: ResourceType, sides: &Sides<'_>, plan: &Plan) -> Option<Vec<PropertyPath>> {
+    let (state, new) = (&sides.state, &*sides.news);
+    let is_affected = |path: &String| path.split(['.', '[']).next().is_some_and(|name| state.has_foreign_value(name));
+    if !plan.replaces.is_empty() || !plan.detailed.keys().any(is_affected) || new.values().any(Value::contains_unknown)
+    {
+        return None;
+    }
+
+    let (old, ignore_changes) = (sides.recorded().inputs?, &sides.ignore_changes);
+    let model = convert::to_cfn(state.outputs(), Object::of(resource_type)).ok()?;
+    let intent =
+        Intent { resource_type, schema: None, state, plan, old, new, planned: Some(old), ignore_changes, retry: None };
+    match patch::decide(intent, &model, None).ok()? {
+        Decision::Send { removals, .. } => Some(removals.foreign),
+        Decision::Stop(_) => None,
     }
 }
 

@@ -10,15 +10,17 @@ use value::Map;
 use super::{DiffRequest, Lifecycle};
 use crate::change::plan::ignore;
 use crate::model::ignore_changes::IgnoreChanges;
-use crate::state::immutable;
 use crate::state::stored::{Creation, StoredState};
+use crate::state::{growing, immutable};
 use crate::step::DiffKind;
 
 impl Lifecycle<'_> {
     /// Called by a refresh that has read `live`. Only the engine follows that with a Diff that it merely displays.
     pub(super) fn note_immutable_drift(self, urn: &str, id: &str, state: &StoredState, live: &Map) {
         let may_differ = |name: &String| {
-            state.outputs().get(name) != live.get(name) && immutable::can_drift(self.resource_type.resource, name)
+            let resource = self.resource_type.resource;
+            state.outputs().get(name) != live.get(name)
+                && (immutable::can_drift(resource, name) || growing::has(resource, name))
         };
         if let Some(journal) = self.journal.filter(|journal| journal.claims.is_deployment())
             && state.creation() == Creation::Complete

@@ -197,7 +197,7 @@ async fn refresh(
     }
     let mut warnings = advice::shared_lists::suspects(&state);
     warnings.extend(advice::shared_lists::new_entries(&state, &earlier));
-    warnings.extend(advice::hidden::immutable_drift(&kept));
+    warnings.extend(advice::hidden::immutable_drift(resource, &kept));
     for warning in warnings {
         cloud.warn(call.urn, &warning).await;
     }

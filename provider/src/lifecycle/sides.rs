@@ -118,6 +118,7 @@ impl<'a> Sides<'a> {
             inputs: self.applied.as_ref().or(self.state.inputs()),
             outputs: self.state.outputs(),
             imported: self.state.is_imported(),
+            written: self.state.has_written_inputs(),
         }
     }
 
@@ -125,6 +126,7 @@ impl<'a> Sides<'a> {
         let mut plan = Plan::of(self.resource_type, self.recorded(), &self.news, self.is_edit);
         // Only Update can store which imported values the program has taken over.
         plan.record_only |= self.adoption.as_ref().is_some_and(|adoption| adoption.gap != Gap::None);
+        plan.record_only |= self.state.has_unignored_original(&self.ignore_changes);
         plan.record_only |= self.must_settle || self.assumed.has_any || self.ambiguous.has_new_secret;
         plan
     }

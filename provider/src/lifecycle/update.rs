@@ -35,12 +35,12 @@ use crate::inputs::autoname::origin::NameOrigin;
 use crate::inputs::validate::Schema;
 use crate::lifecycle::advice;
 use crate::model::convert;
-use crate::model::place::{Object, Shape};
+use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::status::FailedStatus;
 use crate::state::stored::{Creation, StoredState, Write};
 use crate::state::unapplied::Unapplied;
-use crate::state::{self, checkpoint, new_keys, unlisted};
+use crate::state::{self, checkpoint, unlisted};
 use crate::state_keys;
 
 impl Lifecycle<'_> {
@@ -76,7 +76,14 @@ impl Lifecycle<'_> {
             return Err(advice::needs_replacement(resource, &plan, &request.urn, order));
         }
 
+        if request.preview
+            && let Some(message) = advice::hidden::planned_guess(resource_type, &sides, &plan)
+        {
+            return Err(refused(message));
+        }
+
         let mut warnings = advice::unseen_inputs::of_update(resource, &sides);
+        warnings.extend(advice::unseen_inputs::resent(resource, &sides, &plan));
         warnings.extend(advice::hidden::of_update(resource_type, &sides, &plan));
         warnings.extend(advice::shared_lists::omitted(&sides.omitted));
         warnings.extend(advice::shared_lists::removed(resource_type, &sides.state, &sides.news, &request.urn));
@@ -159,7 +166,6 @@ struct Sent {
 impl<T: CloudControl> Updater<'_, T> {
     async fn run(&self, state: &StoredState, news: &Map) -> Result<UpdateResult, UpdateError> {
         let (resource, id) = (self.resource_type.resource, self.calls.identifier);
-        let was_open = state.open_request().is_some();
         let (mut state, still_open) = self.await_open_request(state).await?;
         let finishes_create = failed_write::finishes_create(&state, &self.plan);
         let finishes_update = failed_write::has_unfinished_update(&state);
@@ -190,11 +196,6 @@ impl<T: CloudControl> Updater<'_, T> {
                 // An entry that has appeared since the plan may be anyone's.
                 let unlisted = state.unlisted(self.sides.recorded().inputs.unwrap_or(&none), news, &live);
                 unlisted::remove(&unlisted, &live, &mut applied, Object::of(self.resource_type));
-                // So may a key of a map, unless the stored read is older than the end of the failed update.
-                if finishes_update && !was_open {
-                    let known = [self.sides.recorded().inputs, Some(state.outputs())];
-                    new_keys::remove(&mut applied, Shape::Declared(state.object()), news, known);
-                }
                 // The ignored paths take their values from `news`, so that drift there does not enter the patch.
                 Cow::Owned(ignore::with_old_values(&self.sides.ignore_changes, news, applied))
             }
@@ -210,7 +211,8 @@ impl<T: CloudControl> Updater<'_, T> {
         let is_ignored = restored.as_ref().is_some_and(|restored| restored.are_ignored);
         let idle = is_ignored.then(|| self.idle_without_mark(&state, write, retry, &model)).flatten();
         let keeps_mark = idle.is_some();
-        let state = if keeps_mark { Cow::Owned(state.into_owned().without_unsent()) } else { state };
+        let (marked, state) =
+            (&*state, if keeps_mark { Cow::Owned(state.without_unsent()) } else { Cow::Borrowed(&*state) });
         // Otherwise only an error says whether the mark was the reason to send, which takes a second patch of this read.
         let restored = restored.filter(|_| !is_ignored).map(|restored| (restored, model.clone()));
 
@@ -220,7 +222,10 @@ impl<T: CloudControl> Updater<'_, T> {
             self.cloud.warn(self.calls.update.urn, &warning).await;
         }
 
-        let record = |updated: StoredState| if preserved.is_some() { updated.with_inputs(news) } else { updated };
+        let record = |updated: StoredState| {
+            let updated = updated.with_ignored_originals(&state, &self.sides.ignore_changes);
+            if preserved.is_some() { updated.with_inputs(news) } else { updated }
+        };
         let (updated, failure) = match outcome {
             UpdateOutcome::Nothing(model) => {
                 // AWS accepts no second request while one runs. Without a second, the first may yet change what was read.
@@ -232,7 +237,7 @@ impl<T: CloudControl> Updater<'_, T> {
                     return Err(refused(message).into());
                 }
                 let updated = record(state.updated(sent, after));
-                (if keeps_mark { updated.with_unsent(&live) } else { updated }, None)
+                (if keeps_mark { updated.with_unsent(marked, &live) } else { updated }, None)
             }
             // A handler that accepts a patch, even one of tags or resent values, may not repeat what its create failed to do.
             UpdateOutcome::Updated(model) => {
@@ -255,11 +260,6 @@ impl<T: CloudControl> Updater<'_, T> {
                     self.idle_without_mark(&state, write, retry, &model).map(|_| restored)
                 });
                 let (partial, message) = self.failed(&state, write, &base, failure, open_request, restored)?;
-                // The stored inputs now have the edit, so only this record shows the next run that it has failed.
-                let partial = match retry {
-                    Some(retry) => partial.with_resent(&state, &retry.before),
-                    None => partial,
-                };
                 (partial, Some(message))
             }
         };
@@ -315,7 +315,11 @@ impl<T: CloudControl> Updater<'_, T> {
         retry: Option<&'i Retry>,
     ) -> Intent<'i> {
         let (resource_type, ignore_changes) = (self.resource_type, &self.sides.ignore_changes);
-        Intent { resource_type, schema: self.schema, state, plan: &self.plan, old, new, ignore_changes, retry }
+        // A failure that the state does not record may have changed anything.
+        let stored = &self.sides.state;
+        let is_known = !stored.has_unread_write() && (stored.has_pending_write() || !state.has_pending_write());
+        let planned = self.sides.recorded().inputs.filter(|_| is_known);
+        Intent { resource_type, schema: self.schema, state, plan: &self.plan, old, new, planned, ignore_changes, retry }
     }
 
     /// The inputs that the mark of an earlier failure sends, if there are any.
@@ -336,7 +340,7 @@ impl<T: CloudControl> Updater<'_, T> {
         retry: Option<&Retry>,
         model: &Model,
     ) -> Option<Decision> {
-        let unmarked = state.clone().without_unsent();
+        let unmarked = state.without_unsent();
         let decision = patch::decide(self.intent(&unmarked, write, retry), model, None).ok();
         decision.filter(
             |decision| matches!(decision, Decision::Send { patch, .. } if patch.is_empty() && !patch.must_be_sent),
@@ -379,10 +383,10 @@ impl<T: CloudControl> Updater<'_, T> {
             let refusal = message.map(|message| Refusal { message, names: &names });
             let decision = decided.take().map_or_else(|| patch::decide(intent, model, refusal), Ok);
             match decision.map_err(|error| unconvertible(resource, &error))? {
-                Decision::Send { patch, preserved, overwritten } => {
+                Decision::Send { patch, preserved, removals } => {
                     unreadable.extend(patch.unreadable().iter().copied());
                     sent = preserved;
-                    Ok((*patch, advice::changed_lists::overwritten(&overwritten)))
+                    Ok((*patch, advice::changed_lists::in_lookalikes(&removals.in_lookalikes)))
                 }
                 Decision::Stop(reason) => Err(self.stopped(&reason)),
             }
@@ -414,6 +418,8 @@ impl<T: CloudControl> Updater<'_, T> {
             Stop::IgnoredValues(lists) => refused(advice::ignored::blocking(lists, urn)),
             Stop::IgnoredKeys(lists) => refused(advice::ignored::unreliable_keys(lists)),
             Stop::Conflict(it) => refused(advice::changed_lists::conflict(it, urn, &self.sides.ignore_changes)),
+            Stop::Overwrites(changes) => refused(advice::changed_lists::overwrites(changes, urn)),
+            Stop::GuessedSecrets(paths) => refused(advice::hidden::guessed_secrets(paths)),
             Stop::NoUpdateHandler => advice::no_update_handler(resource, urn, self.order()),
             Stop::Inapplicable(error) => patch_failure(resource, error),
         }
@@ -483,7 +489,7 @@ impl<T: CloudControl> Updater<'_, T> {
             return Err(advice::to_failure(&error, message));
         }
         let after = self.live(changed.as_ref().unwrap_or(base)).unwrap_or_else(|_| write.live.clone());
-        Ok((state.update_failed(write, after, open_request), message))
+        Ok((state.update_failed(write, after, open_request).with_unknown_end(unsettled), message))
     }
 }
 

@@ -146,6 +146,13 @@ impl Place {
         matches!(self.ty, Type::Any) && self.name.is_none()
     }
 
+    /// Whether `input` is the `{}` that the Go provider's import prints for a document whose content it cannot hold.
+    pub(crate) fn is_opaque_document(self, input: &Value) -> bool {
+        let is_opaque = |ty: Type| matches!(ty, Type::Object(object) if object.properties().is_empty());
+        input.unsecret().as_object().is_some_and(Map::is_empty)
+            && (is_opaque(self.ty) || matches!(self.ty, Type::Union(arms) if arms.iter().any(is_opaque)))
+    }
+
     /// Whether this is a map whose entries have declared properties.
     pub(crate) fn is_map_of_objects(self) -> bool {
         matches!(self.ty, Type::Map(entry) if matches!(entry.get(), Type::Object(_)))

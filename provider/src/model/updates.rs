@@ -28,6 +28,8 @@ pub(crate) struct Row {
     /// A JSON value with CloudFormation names.
     pub reset: Option<&'static str>,
     pub advice: Option<&'static str>,
+    /// What an update does by sending the paths again.
+    pub effect: Option<&'static str>,
     pub entries: bool,
     /// The names and values by which the row selects entries of a list or map.
     pub entry: &'static [(&'static str, &'static str)],
@@ -134,8 +136,19 @@ mod tests {
 
     #[test]
     fn every_row_names_an_existing_type_and_path_on_which_it_has_an_effect() {
-        let plain =
-            [&NOT_RESENT[..], &RESENT, &REMOVED, &FORMATS, &UNCHANGEABLE, &CONDITIONAL, &ACCEPTED, &ACTIONS, &KEPT];
+        let plain = [
+            &NOT_RESENT[..],
+            &RESENT,
+            &REMOVED,
+            &FORMATS,
+            &UNCHANGEABLE,
+            &CONDITIONAL,
+            &ACCEPTED,
+            &ACTIONS,
+            &KEPT,
+            &GROWING,
+            &ORDERED,
+        ];
         for (row, path) in NOT_PROTECTIVE.iter().flat_map(|row| row.paths.iter().map(move |path| (row, path))) {
             let target = target(row, path);
             assert!(target.path.split('/').any(protects) && !target.path.contains('*'), "{} {path}", row.cfn_type);

@@ -20,7 +20,7 @@ use crate::process::clock;
 use crate::resources::Kind;
 use crate::resources::{custom, extension, object};
 use crate::stack::ForceDestroy;
-use crate::state::stored::annotations;
+use crate::state::stored::{annotations, listed};
 
 impl Provider {
     pub(super) async fn check_resource(&self, request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -45,6 +45,9 @@ impl Provider {
 
         // `pulumi import` checks the inputs that Read has returned.
         let is_import = annotations::unmark_import_inputs(&mut check.news);
+        listed::unmark(&mut check.news);
+        listed::unmark(&mut check.olds);
+        run.questions.note_activity();
         // The Delete of `lumirpc` carries no state, so there the input stays unknown.
         let force_destroy = (!self.is_lumi).then(|| ForceDestroy::take(kind, &mut check.news));
         ForceDestroy::take(kind, &mut check.olds);
@@ -126,6 +129,10 @@ impl Provider {
 
         if let Some(stack) = stack {
             stack.after_check(&urn, olds, checked.findings);
+            if let (Kind::Standard(it), false, true) = (kind, is_new || is_import, stack.journal.claims.is_deployment())
+            {
+                listed::mark(it.cfn_type(), &mut checked.inputs);
+            }
         }
 
         self.warn(&request.urn, &checked.warnings).await;

@@ -38,6 +38,7 @@ mod list;
 pub mod lumi;
 mod notices;
 mod parameterize;
+mod questions;
 mod record;
 mod resource;
 mod run;

@@ -10,15 +10,17 @@ use super::sides::Sides;
 use super::{Field, Provider, decode, diff, pb, status};
 use crate::aws::Clients;
 use crate::diagnostics::commands::Pulumi;
-use crate::lifecycle::{CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest};
+use crate::lifecycle::{
+    Code, CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest,
+};
 use crate::model::tags;
 use crate::resources::Kind;
 use crate::resources::custom::{self, CustomResource};
 use crate::resources::object::{self, BucketObject};
 use crate::stack::{DeleteAction, Emptying, ForceDestroy, imports};
 use crate::state::credentials;
-use crate::state::stored::StoredState;
-use crate::step::Step;
+use crate::state::stored::{StoredState, listed};
+use crate::step::{DiffKind, Step};
 use crate::{published_sdk, stack};
 
 impl Provider {
@@ -32,8 +34,15 @@ impl Provider {
         let configured = run.configured.get();
         let journal = configured.as_ref().map(|configured| &*configured.journal);
         run.remember_id(kind, &urn, &request.id);
-        let diff = DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
+        let mut diff =
+            DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
         run.unimported.note(&diff);
+        let has_answers = configured.as_ref().is_some_and(|configured| {
+            let clients = |region: &str| self.clients(configured, region);
+            let stack = configured.stack(&run, &clients);
+            stack.classify(&diff) == DiffKind::Program
+                && stack.apply_answers(kind, &diff.urn, &mut diff.olds, &diff.news, &diff.ignore_changes).is_changed
+        });
 
         let failed = |failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]);
         let result = match kind {
@@ -44,6 +53,7 @@ impl Provider {
         };
         let mut result = result.map_err(failed)?;
         force_destroy.plan(&annotations, &mut result);
+        result.record_only |= has_answers;
 
         if let Some(configured) = &configured {
             configured.journal.settle_unless_older(&request.urn, &diff.id, StoredState::creation_time(&diff.olds));
@@ -86,6 +96,7 @@ impl Provider {
             preview: request.preview,
         };
         let force_destroy = ForceDestroy::take(kind, &mut create.properties);
+        listed::unmark(&mut create.properties);
 
         let _entry = (!request.preview).then(|| self.inflight.enter("Create", &request.urn));
         let target = Target {
@@ -236,15 +247,19 @@ impl Provider {
         })
     }
 
-    pub(super) async fn update_resource(&self, request: pb::UpdateRequest) -> Result<pb::UpdateResponse, Status> {
+    pub(super) async fn update_resource(&self, mut request: pb::UpdateRequest) -> Result<pb::UpdateResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
         configured.journal.steps.with(&request.urn, Step::started);
+        // The retry that an error hook asks for carries the old outputs again, which lack the record of the failure.
+        if let Some(outputs) = configured.journal.steps.with(&request.urn, |step| step.failed_outputs(&request.id)) {
+            request.olds = Some(encode(&outputs, kind.encoding()));
+        }
 
         // The Update of a skipped dependent must claim its entry, although no Check has inlined the assets in its inputs.
         let sides = |news| Sides::decode(kind, &request.olds, &request.old_inputs, news);
-        let (Sides { olds, old_inputs, news, annotations, force_destroy }, decoded) = match sides(&request.news) {
+        let (Sides { mut olds, old_inputs, news, annotations, force_destroy }, decoded) = match sides(&request.news) {
             Ok(sides) => (sides, Ok(())),
             Err(error) => (sides(&None)?, Err(error)),
         };
@@ -263,6 +278,14 @@ impl Provider {
         stack.claim(&entry, &olds, true);
         decoded?;
         stack.check_owner(&entry, "updated").map_err(failed)?;
+
+        let answered = stack.apply_answers(kind, &urn, &mut olds, &news, &request.ignore_changes);
+        if let Some(message) = answered.question {
+            if !request.preview || run.questions.is_last().await {
+                return Err(failed(Failure::Refused { code: Code::FailedPrecondition, message }));
+            }
+            self.warn(&request.urn, &[message]).await;
+        }
 
         let update = UpdateRequest {
             id: request.id,
@@ -283,7 +306,7 @@ impl Provider {
         };
 
         if let Kind::Standard(resource_type) = kind
-            && (is_toggled || entry.has_new_region)
+            && (is_toggled || entry.has_new_region || answered.is_changed)
             && self.lifecycle(resource_type, Some(&configured)).has_nothing_to_apply(&update)
         {
             let mut outputs = stack.annotated(entry, &force_destroy, update.olds);
@@ -309,6 +332,14 @@ impl Provider {
         if !request.preview {
             stack.after_update(entry, &force_destroy, &mut result);
         }
+        if let (Err(Failure::InitFailed { id, properties, .. }), true) =
+            (&result, configured.journal.claims.is_deployment())
+        {
+            configured
+                .journal
+                .steps
+                .with(&request.urn, |step| step.failed_update = Some((id.clone(), properties.clone())));
+        }
         respond(&result.map_err(failed)?)
     }
 
@@ -324,7 +355,7 @@ impl Provider {
             (_, state) => state?,
         };
         let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
-        let mut supplied = if imports::needs_engine_inputs(&state) { inputs().ok() } else { None };
+        let mut supplied = if imports::needs_engine_inputs(kind, &state) { inputs().ok() } else { None };
         let annotations = imports::take_annotations(kind, &mut state, supplied.as_mut());
 
         configured.identify(&run).await;

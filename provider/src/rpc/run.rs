@@ -8,6 +8,7 @@ use tokio::net::TcpStream;
 use tokio_util::sync::CancellationToken;
 use value::Urn;
 
+use super::questions::Questions;
 use super::{Provider, configured};
 use crate::aws::cloud_control::notices::Once;
 use crate::aws::journal::claims::Fact;
@@ -37,6 +38,7 @@ pub(super) struct Run {
     pub(super) known_ids: KnownIds,
     pub(super) list_sessions: Sessions,
     pub(super) unimported: Unimported,
+    pub(super) questions: Questions,
     /// Set by Attach: this process then stands for every plugin instance that the engine needs.
     pub(super) is_attached: AtomicBool,
     /// See [`crate::process::engine::Features`].

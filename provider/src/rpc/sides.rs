@@ -30,7 +30,7 @@ impl Sides {
         let force_destroy = ForceDestroy::take(kind, &mut news);
         let mut old_inputs = match checkpoint::inputs(&olds) {
             // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
-            Some(_) if StoredState::is_current(&olds, &news) && !imports::needs_engine_inputs(&olds) => None,
+            Some(_) if StoredState::is_current(&olds, &news) && !imports::needs_engine_inputs(kind, &olds) => None,
             Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
             None => decode::optional(old_inputs, options, MALFORMED_STATE)?,
         };

@@ -47,6 +47,14 @@ impl Stack<'_> {
     ) -> Result<DeleteAction, Failure> {
         let Entry { urn, id, .. } = entry;
         self.check_presence(entry).await?;
+        if let Some(list) = self.inline_list(entry, inputs) {
+            let warning = format!(
+                "{id} was not deleted: the program lists the same item inline, in {list}.\n  \
+                 Both are the same in AWS, so no action is needed."
+            );
+            return Ok(DeleteAction::Skip { warning });
+        }
+
         let is_here = is_same(&entry.region, self.region);
         // The client has its own message for a create that it has resumed.
         let is_resumed = is_here && self.journal.was_resumed(urn.as_str(), id);

@@ -13,6 +13,7 @@ use crate::process::clock;
 use crate::resources::Kind;
 use crate::state::checkpoint;
 use crate::state::stored::annotations::{self, Annotations, Takeover};
+use crate::state::stored::listed::{self, Lists};
 
 /// Whether a Read has neither a checkpoint nor inputs.
 pub(crate) fn is_import(read: &ReadRequest) -> bool {
@@ -24,20 +25,24 @@ pub(crate) fn reads_entry(read: &ReadRequest) -> bool {
     read.properties != read.inputs && read.properties.as_ref().is_some_and(|outputs| !outputs.is_empty())
 }
 
-/// Removes the mark from the new inputs of a Diff. After a refresh, those are the engine's stored inputs.
+/// Removes the marks from the new inputs of a Diff. After a refresh, those are the engine's stored inputs.
 pub(crate) fn unmark(news: &mut Map) {
     annotations::unmark_import_inputs(news);
+    listed::unmark(news);
 }
 
-/// Whether [`take_annotations`] needs the engine's inputs to complete the checkpoint of a converted resource.
-pub(crate) fn needs_engine_inputs(outputs: &Map) -> bool {
+/// Whether [`take_annotations`] needs the engine's inputs to complete the checkpoint of a converted resource, or to
+/// verify a shared list.
+pub(crate) fn needs_engine_inputs(kind: Kind, outputs: &Map) -> bool {
     annotations::has_assumed_paths(outputs)
+        || matches!(kind, Kind::Standard(it) if !listed::unverified(it.cfn_type(), outputs).is_empty())
 }
 
 /// Takes the annotations off a stored resource, and ends its import if a program has run. `inputs` is the engine's copy.
 pub(crate) fn take_annotations(kind: Kind, outputs: &mut Map, inputs: Option<&mut Map>) -> Annotations {
     let mut taken = Annotations::take(outputs, clock::now());
     let Some(inputs) = inputs else { return taken };
+    let listed = listed::unmark(inputs);
     if annotations::unmark_import_inputs(inputs) {
         return taken;
     }
@@ -46,6 +51,9 @@ pub(crate) fn take_annotations(kind: Kind, outputs: &mut Map, inputs: Option<&mu
         (Some(Takeover::Converted(paths)), _) => paths.fill(outputs, inputs),
         (Some(Takeover::Import), Kind::Standard(it)) => *outputs = annotations::claimed_import(it, outputs, inputs),
         _ => {}
+    }
+    if let (Kind::Standard(it), Some(listed)) = (kind, listed) {
+        Lists { cfn_type: it.cfn_type(), outputs }.verify_by(inputs, listed);
     }
     taken
 }

@@ -10,6 +10,8 @@
 //! | `original`, `reverts` | the facts of the take-back table; its effects |
 //! | `replacement` | a Diff or a Check stops a replacement that loses data, or that deletes first and cannot finish |
 //! | `data_loss` | whether the user has consented to a loss, and the error that asks for that |
+//! | `unlisted_items` | the user says whether a stored item of a shared list stays, if no program is known to have dropped it |
+//! | `inline_items` | a Delete spares a separate policy or rule that the program now lists inline |
 //! | `imports` | an imported resource takes the program's inputs once a program has run |
 //! | `emptying`, `force_destroy` | a Delete empties a bucket or a repository if the state requests it |
 //!
@@ -21,12 +23,14 @@ mod deletion;
 mod emptying;
 mod force_destroy;
 pub(crate) mod imports;
+mod inline_items;
 mod location;
 mod original;
 mod replacement;
 mod reverts;
 mod spelling;
 mod tables;
+mod unlisted_items;
 
 use std::sync::Arc;
 
@@ -246,6 +250,9 @@ impl Stack<'_> {
             result.warnings.extend(entry.late_rejection(&request.olds));
         }
 
+        if kind == DiffKind::Program && result.replaces.is_empty() && self.is_deployment() {
+            self.claim_items(&entry, request);
+        }
         if kind != DiffKind::Refresh && self.is_deployment() {
             plan.may_replace = has_changes(result);
             plan.may_revert = !result.replaces.is_empty();

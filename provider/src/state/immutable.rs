@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use metadata::view::{Resource, Type};
 use value::{Map, PropertyPath, Value};
 
+use super::growing;
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::{Comparison, Hidden, is_equivalent};
 use crate::model::marks::Mark;
@@ -29,7 +30,7 @@ pub(super) fn any_can_drift(resource: Resource) -> bool {
     inputs.any(|property| may_replace(object.place(property)) && can_drift(resource, property.name()))
 }
 
-/// Restores the immutable parts of `inputs` in `refreshed`, and returns their paths.
+/// Restores the immutable parts of `inputs` in `refreshed`, and those that have [grown](growing). Returns their paths.
 pub(crate) fn keep(inputs: &Map, refreshed: &mut Map, resource_type: ResourceType) -> Vec<String> {
     let mut paths = follow(inputs, refreshed, inputs, Object::of(resource_type));
     // The change of a nested name replaces too, although no schema says so.
@@ -40,6 +41,7 @@ pub(crate) fn keep(inputs: &Map, refreshed: &mut Map, resource_type: ResourceTyp
     {
         paths.push(format!("{parent}.{name}"));
     }
+    paths.extend(growing::keep(inputs, refreshed, resource_type.resource));
     paths
 }
 

@@ -6,6 +6,7 @@
 
 use std::borrow::Cow;
 
+use serde_json::Value as Json;
 use value::{Map, PropertyPath, Segment, Value};
 
 use super::secrets::secret_if;
@@ -48,6 +49,16 @@ pub(crate) fn is_maskable(place: Place, live: &Value) -> bool {
 /// A quick test that spares most values the traversal.
 pub(crate) fn may_have_any(value: &Value) -> bool {
     value.any(&|part| part.as_str().is_some_and(|text| text == REDACTED || text.contains(STARS)))
+}
+
+/// [`may_have_any`] for a model.
+pub(crate) fn is_in(model: &Json) -> bool {
+    match model {
+        Json::String(text) => text == REDACTED || text.contains(STARS),
+        Json::Array(items) => items.iter().any(is_in),
+        Json::Object(members) => members.values().any(is_in),
+        _ => false,
+    }
 }
 
 /// Replaces the masks in `live` with the values of `inputs`.

@@ -3,15 +3,22 @@
 //! A later run may no longer have those inputs. With the outline it can still remove what the program has dropped and
 //! keep secrets marked. `{"tags": false, "environment": {"variables": {"TOKEN": true}}}` means that the request had
 //! tags and one secret variable.
+//!
+//! The outline of an update has only what that changed, down to the keys of maps and tags, so that the values of others
+//! beside them are not taken for its effects. Keys that are secret stay so.
 
+use std::collections::BTreeSet;
+
+use metadata::view::Type;
 use serde_json::Value as Json;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
 use super::import::project_value;
-use super::secrets::wrap;
-use crate::model::place::{Object, Shape, present};
+use super::secrets::{secret_if, wrap};
+use crate::model::place::{Object, Place, Shape, items, present, unsecret_mut};
 use crate::model::resource_type::ResourceType;
+use crate::model::tags;
 
 /// Some types are recursive, and the journal's reader limits the depth of a line.
 const MAX_DEPTH: usize = 16;
@@ -23,6 +30,11 @@ pub struct Outline(Map);
 impl Outline {
     pub(crate) fn of(inputs: &Map, object: Object) -> Self {
         Self(outline(inputs, Shape::Declared(object), MAX_DEPTH))
+    }
+
+    /// The paths at which two sets of inputs differ.
+    pub(super) fn of_edit(old: &Map, new: &Map, object: Object) -> Self {
+        Self(edit([old, new], Shape::Declared(object), MAX_DEPTH))
     }
 
     pub(crate) fn parse(stored: &Value) -> Self {
@@ -43,10 +55,10 @@ impl Outline {
         self
     }
 
-    /// The paths in the top-level inputs that `inputs` has.
-    pub(super) fn within(mut self, inputs: &Map) -> Self {
-        self.0.retain(|name, _| inputs.contains_key(name));
-        self
+    /// Gives `inputs` the values that `source` has at the outline's paths.
+    pub(super) fn overlay(&self, mut inputs: Map, source: &Map) -> Map {
+        overlay(&self.0, &mut inputs, source);
+        inputs
     }
 
     /// The paths of the leaves.
@@ -101,6 +113,79 @@ fn outline(inputs: &Map, shape: Shape, depth: usize) -> Map {
     paths
 }
 
+fn edit(sides: [&Map; 2], shape: Shape, depth: usize) -> Map {
+    let mut paths = Map::new();
+    for name in BTreeSet::from_iter(sides.into_iter().flat_map(Map::keys)) {
+        let [old, new] = sides.map(|side| side.get(name));
+        let Some(value) = new.or(old).filter(|_| old != new) else { continue };
+        let parts = shape.part(name).filter(|_| depth > 0).and_then(|place| edited_parts([old, new], place, depth));
+        paths.insert(name.clone(), parts.unwrap_or_else(|| value.contains_secret().into()));
+    }
+    paths
+}
+
+/// Returns `None` for a value that a patch sends whole.
+fn edited_parts(sides: [Option<&Value>; 2], place: Place, depth: usize) -> Option<Value> {
+    let values = || sides.into_iter().flatten();
+    let (mut is_secret, shape) = (values().any(Value::is_secret), place.shape(values().last()?.unsecret()));
+    let paths = match shape {
+        Shape::Items(_) if place.holds_tags() => {
+            let all = || sides.into_iter().flat_map(items);
+            let has_secret_key = |tag: &Value| {
+                tag.any(&|part| part.is_secret() && (part == tag || part.unsecret().as_str() == tags::key(tag)))
+            };
+            is_secret |= all().any(has_secret_key);
+            all().all(|tag| tags::key(tag).is_some()).then_some(())?;
+            let [old, new] = sides.map(by_key);
+            edit([&old, &new], Shape::Leaf, 0)
+        }
+        Shape::Entries(_) if !place.holds_tags() && (place.is_document() || !matches!(place.ty, Type::Map(_))) => {
+            return None;
+        }
+        Shape::Declared(_) | Shape::Entries(_) => {
+            let none = Map::new();
+            let [old, new] = sides.map(|side| side.map_or(Some(&none), |value| value.unsecret().as_object()));
+            edit([old?, new?], shape, depth - 1)
+        }
+        Shape::Items(_) | Shape::Leaf => return None,
+    };
+    Some(secret_if(is_secret, paths.into()))
+}
+
+fn by_key(tags: Option<&Value>) -> Map {
+    items(tags).iter().filter_map(|tag| Some((tags::key(tag)?.to_owned(), tag.clone()))).collect()
+}
+
+fn overlay(paths: &Map, inputs: &mut Map, source: &Map) {
+    for (name, node) in paths {
+        let Some(value) = source.get(name) else {
+            inputs.remove(name);
+            continue;
+        };
+        let input = inputs.remove(name);
+        let is_secret = value.is_secret() || input.as_ref().is_some_and(Value::is_secret);
+        let merged = match (node.unsecret().as_object(), value.unsecret(), input.map(Value::into_unsecret)) {
+            (Some(paths), Value::Object(source), input @ (None | Some(Value::Object(_)))) => {
+                let mut input = input.unwrap_or_else(|| Map::new().into());
+                input.as_object_mut().into_iter().for_each(|members| overlay(paths, members, source));
+                secret_if(is_secret, input)
+            }
+            (Some(paths), Value::Array(_), input @ (None | Some(Value::Array(_)))) => {
+                let is_changed = |tag: &Value| tags::key(tag).is_some_and(|key| paths.contains_key(key));
+                let mut changed = by_key(Some(value));
+                changed.retain(|key, _| paths.contains_key(key));
+                let in_place =
+                    |tag: &Value| if is_changed(tag) { changed.remove(tags::key(tag)?) } else { Some(tag.clone()) };
+                let mut tags = Vec::from_iter(items(input.as_ref()).iter().filter_map(in_place));
+                tags.extend(changed.into_values());
+                secret_if(is_secret, tags.into())
+            }
+            _ => value.clone(),
+        };
+        inputs.insert(name.clone(), merged);
+    }
+}
+
 fn leaves(paths: &Map, parent: &PropertyPath) -> Vec<PropertyPath> {
     let below = paths.iter().flat_map(|(name, node)| match node {
         Value::Object(paths) if !paths.is_empty() => leaves(paths, &parent.join(name.as_str())),
@@ -116,10 +201,15 @@ fn to_json(paths: &Map) -> Json {
 
 fn union(paths: &mut Map, others: &Map) {
     for (name, other) in others {
-        match (paths.get_mut(name), other) {
-            (Some(Value::Object(paths)), Value::Object(others)) => union(paths, others),
-            (Some(node), other) => *node = (has_secret(node) || has_secret(other)).into(),
-            (None, other) => _ = paths.insert(name.clone(), other.clone()),
+        let node = paths.entry(name.clone()).or_insert_with(|| other.clone());
+        match (unsecret_mut(node).as_object_mut(), other.unsecret()) {
+            (Some(paths), Value::Object(others)) => {
+                union(paths, others);
+                if other.is_secret() {
+                    wrap(node);
+                }
+            }
+            _ => *node = (has_secret(node) || has_secret(other)).into(),
         }
     }
 }
@@ -163,14 +253,21 @@ fn claim(paths: &Map, inputs: &mut Map, live: &Map, earlier: &Map, shape: Shape)
         if earlier.is_some_and(|earlier| equal_ignoring_secrets(earlier, actual)) {
             continue;
         }
-        match (node, actual, inputs.get(name)) {
+        let input = inputs.get(name);
+        let is_secret = actual.is_secret() || input.is_some_and(Value::is_secret);
+        match (node.unsecret(), actual.unsecret(), input.map(Value::unsecret)) {
             (Value::Object(paths), Value::Object(members), input @ (None | Some(Value::Object(_)))) => {
                 let mut claimed = input.and_then(Value::as_object).cloned().unwrap_or_default();
                 let earlier = earlier.and_then(|earlier| earlier.unsecret().as_object());
-                claim(paths, &mut claimed, members, earlier.unwrap_or(&none), place.shape(actual));
+                claim(paths, &mut claimed, members, earlier.unwrap_or(&none), place.shape(actual.unsecret()));
                 if !claimed.is_empty() || (paths.is_empty() && earlier.is_none()) {
-                    inputs.insert(name.clone(), claimed.into());
+                    inputs.insert(name.clone(), secret_if(is_secret, claimed.into()));
                 }
+            }
+            (Value::Object(paths), Value::Array(tags), None) => {
+                let sent = tags.iter().filter(|tag| tags::key(tag).is_some_and(|key| paths.contains_key(key)));
+                let claimed = project_value(&sent.cloned().collect(), place).filter(|it| !items(Some(it)).is_empty());
+                inputs.extend(claimed.map(|tags| (name.clone(), secret_if(is_secret, tags))));
             }
             (_, _, None) => inputs.extend(project_value(actual, place).map(|value| (name.clone(), value))),
             (_, _, Some(_)) => {}
@@ -179,5 +276,5 @@ fn claim(paths: &Map, inputs: &mut Map, live: &Map, earlier: &Map, shape: Shape)
 }
 
 fn has_secret(node: &Value) -> bool {
-    node.any(&|leaf| *leaf == Value::Bool(true))
+    node.any(&|leaf| leaf.is_secret() || *leaf == Value::Bool(true))
 }

@@ -96,6 +96,9 @@ fn value(
         return Some(input.clone());
     }
     let Some(live) = observed.live else { return absent(input, observed, place, property, at) };
+    if place.is_opaque_document(input) && live.unsecret().as_object().is_some() {
+        return Some(input.clone());
+    }
     if Comparison::live(Hidden::Assumed).matches_at(input, live, place, At::live(at))
         && !observed.returned.is_some_and(|returned| has_lost_key_alias(input, returned, live, place))
     {

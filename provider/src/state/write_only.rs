@@ -1,7 +1,8 @@
 //! Copies write-only values from inputs to outputs, because AWS normally does not return them.
 
-use value::{Map, Value};
+use value::{Map, PropertyPath, Value};
 
+use super::unlisted::is_named_like_a_credential;
 use crate::compare::pairing::{By, Pairs};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, unsecret_mut};
@@ -88,4 +89,32 @@ pub(crate) fn is_all_write_only(value: &Value, place: Place) -> bool {
     }
     let mut parts = place.parts(value).peekable();
     parts.peek().is_some() && parts.all(|(part, place)| is_all_write_only(part, place))
+}
+
+/// Whether an object of the program has a write-only secret that an update sends. It need not be marked as one.
+pub(crate) fn has_write_only_secret(members: &Map, shape: Shape) -> bool {
+    members.iter().any(|(name, value): (&String, &Value)| {
+        shape.part(name).is_some_and(|place| place.is_write_only() && !place.marks.covered(Mark::CreateOnly))
+            && !value.is_null()
+            && (value.contains_secret() || is_named_like_a_credential(name))
+    })
+}
+
+/// The paths of the required write-only credentials that are empty. Pulumi prints those for an import, which lacks them.
+pub(crate) fn empty_credentials(members: &Map, object: Object, parent: &PropertyPath) -> Vec<String> {
+    let mut paths = Vec::new();
+    for (name, value) in members {
+        let (Some(property), place) = object.member(name) else { continue };
+        match (value.unsecret(), place.shape(value.unsecret())) {
+            _ if place.is_immutable() => {}
+            (Value::Object(members), Shape::Declared(object)) => {
+                paths.extend(empty_credentials(members, object, &parent.join(name.as_str())));
+            }
+            (Value::String(text), _) if text.is_empty() && property.required() && place.is_write_only() => {
+                paths.extend(is_named_like_a_credential(name).then(|| parent.join(name.as_str()).to_string()));
+            }
+            _ => {}
+        }
+    }
+    paths
 }

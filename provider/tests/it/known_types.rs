@@ -9,6 +9,7 @@ use serde_json::{Value as Json, json};
 use value::Map;
 
 mod addresses;
+mod after_failure;
 mod allowances;
 mod ambiguous;
 mod by_hand;
@@ -52,6 +53,7 @@ mod second_attempt;
 mod sequences;
 mod served;
 mod service_names;
+mod side_effects;
 mod substitutions;
 mod survivors;
 mod swapped;

@@ -29,7 +29,6 @@ class Outcome(StrEnum):
     KEPT = "kept"
     PLANNED = "planned"  # Reset or lost, as the plan showed.
     STOPPED = "stopped"
-    WARNED = "warned"  # Reset or lost, with a warning that names it.
     RESET = "reset"  # To the program's value.
     LOST = "lost"
     MOVED = "moved"  # To another entry.
@@ -51,10 +50,7 @@ def outcome(trial: Trial, scenario: Scenario, run: Run) -> Outcome:
     if found not in (Outcome.RESET, Outcome.LOST):
         return found
 
-    if is_planned(trial, scenario, run):
-        return Outcome.PLANNED
-    name = re.compile(rf"\b{re.escape(str(scenario.old_path[-1]))}\b", re.IGNORECASE)
-    return Outcome.WARNED if any(map(name.search, run.warnings)) else found
+    return Outcome.PLANNED if is_planned(trial, scenario, run) else found
 
 
 def rule(trial: Trial, scenario: Scenario) -> Rule:
@@ -64,7 +60,7 @@ def rule(trial: Trial, scenario: Scenario) -> Rule:
 
     is_list_edited = trial.depth == "entry" and trial.edit != "other"
     if trial.site.is_declared and is_list_edited:
-        # A changed list is sent whole, but the run must warn.
+        # A changed list is sent whole, so the run must stop.
         return Rule("edited list", {Outcome.RESET})
     if trial.site.is_declared:
         return Rule("program's value", {Outcome.RESET, Outcome.MOVED, Outcome.UNSENT})
@@ -81,9 +77,6 @@ def rule(trial: Trial, scenario: Scenario) -> Rule:
     if trial.kind == "added" or EXCLUDED.search(trial.place):
         # An invented value may be invalid beside any input.
         return Rule("maybe excluded", {Outcome.MOVED, Outcome.UNSENT})
-    if is_entry_changed and trial.history == History.REFRESHED:
-        # A known issue: the value has not changed since the stored read, so its loss gets no warning.
-        return Rule("stored", {Outcome.MOVED, Outcome.UNSENT})
     return Rule("omitted value", {Outcome.LOST, Outcome.MOVED, Outcome.UNSENT})
 
 
@@ -120,8 +113,12 @@ def is_planned(trial: Trial, scenario: Scenario, run: Run) -> bool:
     if any(live_models.overlap(scenario.old_path, live_models.steps(path)) for path in run.drift):
         return True
 
-    own = tuple(str(step).lower() for step in scenario.new_path)
-    plan = ((live_models.steps(path.lower()), kind) for path, kind in run.plan.items())
+    own, live = (tuple(str(step).lower() for step in path) for path in (scenario.new_path, scenario.live_path))
+    plan = [(live_models.steps(path.lower()), kind) for path, kind in run.plan.items()]
+    # A value that the program omits is shown with the indexes of the outputs.
+    if any(kind == "DELETE" and not path[-1].isdigit() and starts_with(live, path) for path, kind in plan):
+        return True
+
     is_shown = any(path == own or (kind == "ADD" and starts_with(own, path)) for path, kind in plan)
     return is_shown and trial.site.is_declared
 

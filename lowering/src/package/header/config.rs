@@ -203,6 +203,12 @@ fn settings() -> Vec<Setting> {
         ),
         secret("token", "The session token of temporary credentials."),
         setting(
+            "unlistedItems",
+            TypeSpec::map(TypeSpec::String),
+            "Whether to `keep` or `remove` each policy or rule that the state lists and the program lacks, after a \
+             refresh by the Go provider. The error that asks for an answer prints its key.",
+        ),
+        setting(
             "verifyDeletes",
             TypeSpec::Boolean,
             "Whether to read each deleted resource and warn if it still exists. Default: false.",

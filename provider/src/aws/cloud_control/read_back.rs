@@ -113,11 +113,21 @@ impl<A: Api> Client<A> {
 
     /// Reads once with a short timeout. `Ok(None)` means that AWS reported NotFound.
     pub(super) async fn read_once(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, ()> {
+        self.read_once_or_error(operation, identifier).await.map_err(drop)
+    }
+
+    /// Like [`Self::read_once`], with AWS's error if there is one.
+    pub(super) async fn read_once_or_error(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+    ) -> Result<Option<Model>, Option<RequestError>> {
         let read = self.interruptible(Instant::now() + BEST_EFFORT_TIMEOUT, self.get(operation.type_name, identifier));
         match read.await {
-            Ok(Ok(found)) => found.map(|found| Some(found.model)).map_err(drop),
+            Ok(Ok(found)) => found.map(|found| Some(found.model)).map_err(|_| None),
             Ok(Err(error)) if error.is_gone() => Ok(None),
-            Ok(Err(_)) | Err(_) => Err(()),
+            Ok(Err(error)) => Err(Some(error)),
+            Err(_) => Err(None),
         }
     }
 }

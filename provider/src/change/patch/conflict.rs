@@ -1,10 +1,6 @@
 //! The reasons why a list cannot be sent without a guess about someone else's change.
 
-use value::{Map, PropertyPath, Value};
-
-use crate::model::marks::Mark;
-use crate::model::place::Shape;
-use crate::state::unlisted::is_named_like_a_credential;
+use value::PropertyPath;
 
 #[derive(Clone, PartialEq, Eq)]
 pub(crate) struct Conflict {
@@ -29,13 +25,4 @@ pub(crate) enum ConflictKind {
     IgnoredInLookalike,
     /// A budget has ended the pairing of the list at the path, and an entry without a partner may have someone's value.
     TooManyEdits,
-}
-
-/// Whether an object of the program has a write-only secret that an update sends. It need not be marked as one.
-pub(super) fn has_write_only_secret(members: &Map, shape: Shape) -> bool {
-    members.iter().any(|(name, value): (&String, &Value)| {
-        shape.part(name).is_some_and(|place| place.is_write_only() && !place.marks.covered(Mark::CreateOnly))
-            && !value.is_null()
-            && (value.contains_secret() || is_named_like_a_credential(name))
-    })
 }

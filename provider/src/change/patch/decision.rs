@@ -2,10 +2,10 @@
 
 use metadata::view::Operation;
 use serde_json::Value as Json;
-use value::Map;
+use value::{Map, PropertyPath};
 
-use super::audit::{Audit, Overwritten, Reporter, Versions};
-use super::conflict::Conflict;
+use super::audit::{Audit, LiveChange, Reporter, Versions};
+use super::conflict::{Conflict, ConflictKind};
 use super::document::Patch;
 use super::merge::Draft;
 use super::prepare::carried::Carried;
@@ -17,8 +17,8 @@ use crate::model::convert::{self, ConvertError};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
-use crate::state::masks;
 use crate::state::stored::{StoredState, Write};
+use crate::state::{masks, write_only};
 
 /// The parts of an update that are the same in each attempt.
 #[derive(Clone, Copy)]
@@ -30,6 +30,8 @@ pub(crate) struct Intent<'a> {
     /// The inputs that are applied so far.
     pub(crate) old: &'a Map,
     pub(crate) new: &'a Map,
+    /// The inputs from which the plan was made. `None` if an unfinished write may have changed the resource since.
+    pub(crate) planned: Option<&'a Map>,
     pub(crate) ignore_changes: &'a IgnoreChanges,
     pub(crate) retry: Option<&'a Retry>,
 }
@@ -39,9 +41,18 @@ pub(crate) enum Decision {
     Send {
         patch: Box<Patch>,
         preserved: Option<Preserved>,
-        overwritten: Overwritten,
+        removals: Removals,
     },
     Stop(Stop),
+}
+
+/// The live values that a patch drops although no program has set them, and that do not stop it.
+#[derive(Default)]
+pub(crate) struct Removals {
+    /// The printable paths of those that someone had set before the stored read. The plan shows them.
+    pub(crate) foreign: Vec<PropertyPath>,
+    /// Those in entries that no read tells apart.
+    pub(crate) in_lookalikes: Vec<LiveChange>,
 }
 
 /// A reason to send nothing.
@@ -54,6 +65,10 @@ pub(crate) enum Stop {
     IgnoredKeys(Vec<String>),
     /// The patch would misplace or remove a value in a list that someone has changed. The path is printable.
     Conflict(Conflict),
+    /// The patch would undo these changes, which no plan has shown.
+    Overwrites(Vec<LiveChange>),
+    /// The handler would get a placeholder for the secrets at these paths.
+    GuessedSecrets(Vec<String>),
     NoUpdateHandler,
     /// The patch does not apply to the model that it was built on, which is a bug.
     Inapplicable(PatchError),
@@ -61,7 +76,7 @@ pub(crate) enum Stop {
 
 /// Runs the passes of an update on the live `model`. `refusal` is set for a second attempt.
 pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'_>>) -> Result<Decision, ConvertError> {
-    let Intent { resource_type, schema, state, plan, old, new, ignore_changes, retry } = intent;
+    let Intent { resource_type, schema, state, plan, old, new, ignore_changes, retry, .. } = intent;
 
     // 1. Give the ignored paths their live values.
     let live =
@@ -111,39 +126,64 @@ pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'
         Err(error) => return Ok(Decision::Stop(Stop::Inapplicable(error))),
     };
 
-    // 6. Check what the result does to the changes of others.
+    // 6. Check what the result does to secrets, and to the changes of others.
     Ok(match audit(intent, model, live, &patch)? {
-        Ok(overwritten) => Decision::Send { patch, preserved, overwritten },
-        Err(conflict) => Decision::Stop(Stop::Conflict(conflict)),
+        Ok(removals) => Decision::Send { patch, preserved, removals },
+        Err(stop) => Decision::Stop(stop),
     })
 }
 
-/// Returns the changes in lists that the patch overwrites, or the first conflict with one.
-///
 /// `live` is the model under SDK names, if an earlier step has converted it.
 fn audit(
     intent: Intent<'_>,
     model: &Json,
     live: Option<Map>,
     patch: &Patch,
-) -> Result<Result<Overwritten, Conflict>, ConvertError> {
-    let Intent { resource_type, state, old, new, ignore_changes, .. } = intent;
-    let may_send_list = patch.operations().iter().any(|it| it["value"].is_array() || it["value"].is_object());
-    let Some(patched) = may_send_list.then(|| patch.applied_to(model)).flatten() else {
-        return Ok(Ok(Overwritten::default()));
+) -> Result<Result<Removals, Stop>, ConvertError> {
+    let Intent { resource_type, state, old, new, planned, ignore_changes, .. } = intent;
+    let object = Object::of(resource_type);
+    let may_be_whole = |value: &Json| {
+        value.is_array()
+            || value.is_object()
+            || value.as_str().is_some_and(|it| it.trim_start().starts_with(['{', '[']))
+    };
+    let may_lose_anything = patch.operations().iter().any(|it| may_be_whole(&it["value"]) || it["op"] == "remove")
+        || ((!patch.is_empty() || patch.must_be_sent) && (state.is_imported() || masks::is_in(model)));
+    let Some(patched) = may_lose_anything.then(|| patch.applied_to(model)).flatten() else {
+        return Ok(Ok(Removals::default()));
     };
 
     let live = state.marked(live.map_or_else(|| convert::from_cfn(model, resource_type.properties()), Ok)?);
     let mut patched = convert::from_cfn(&patched, resource_type.properties())?;
-    masks::fill(new, &mut patched, Object::of(resource_type));
+    let mut guessed = Vec::new();
+    if patched.values().any(masks::may_have_any) {
+        // The marks keep the keys of a secret map out of the paths.
+        guessed = masks::unknown(new, &state.with_secret_marks(patched.clone()), object);
+        masks::fill(new, &mut patched, object);
+    }
+    if state.is_imported() {
+        guessed.extend(write_only::empty_credentials(&patched, object, &PropertyPath::new()));
+    }
+    if !guessed.is_empty() {
+        return Ok(Err(Stop::GuessedSecrets(guessed)));
+    }
+
+    let old = planned.unwrap_or(old);
     let origins = state.origins(&live, old);
     let drifted = state.with_certain_drift(old, &live);
     let versions = Versions { old, new, stored: state.outputs(), live: &live, patched: &patched, drifted: &drifted };
-    let audit = Audit::of(resource_type, state, versions, &origins, ignore_changes);
+    let may_be_ours = |name: &str| planned.is_none() && state.may_still_change(name);
+    let audit = Audit::of(resource_type, may_be_ours, versions, &origins, ignore_changes);
 
     let reporter = Reporter { resource_type, known: &[old, new, state.outputs(), &live] };
-    Ok(match patch.conflicts.iter().chain(&audit.conflicts).next() {
-        Some(Conflict { kind, path }) => Err(Conflict { kind: *kind, path: reporter.printable(path) }),
-        None => Ok(reporter.overwritten(&audit.losses, &audit.omissions)),
+    let refreshed = state.changed_beside_secret(new, &patched).into_iter().find(|path| ignore_changes.overlaps(path));
+    let refreshed = refreshed.map(|path| Conflict { kind: ConflictKind::ChangedBesideSecret, path });
+    Ok(match patch.conflicts.iter().chain(&audit.conflicts).chain(&refreshed).next() {
+        Some(Conflict { kind, path }) => Err(Stop::Conflict(Conflict { kind: *kind, path: reporter.printable(path) })),
+        None if !audit.losses.is_empty() => Err(Stop::Overwrites(reporter.changes(&audit.losses))),
+        None => Ok(Removals {
+            foreign: audit.foreign.iter().map(|path| reporter.printable(path)).collect(),
+            in_lookalikes: reporter.changes(&audit.omissions),
+        }),
     })
 }

@@ -8,7 +8,7 @@
 //! | [`edit`] | applies the program's changes | a changed list is sent whole, and each element keeps what AWS added to its live partner |
 //! | [`resend`] | adds the unchanged values that the read does not show | a write-only password goes into the live element that clearly is the program's |
 //! | [`prune`] | removes the live values that are stale or that AWS would reject | `Iops` goes when the volume type becomes `gp2` |
-//! | [`audit`] | checks what the result does to the changes of others, and warns or stops | an edited list resets a value that someone has changed |
+//! | [`audit`] | checks what the result does to the changes of others, and stops | an edited list would reset a value that someone has changed |
 //!
 //! The entries that `prepare` sets aside are put back before the audit.
 //!
@@ -63,8 +63,9 @@ use std::fmt;
 use serde_json::Value as Json;
 use value::Map;
 
+use crate::change::reordered;
 use crate::inputs::validate::Schema;
-use crate::model::convert::ConvertError;
+use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::place::{Place, Shape};
 use crate::model::resource_type::ResourceType;
@@ -72,7 +73,7 @@ use crate::state::stored::StoredState;
 use merge::{Draft, Merge};
 use prune::{derived, excluded_entries, refused, rejected_items, repair, siblings};
 
-pub(crate) use audit::{Overwritten, OverwrittenValue};
+pub(crate) use audit::LiveChange;
 pub(crate) use conflict::{Conflict, ConflictKind};
 pub(crate) use decision::{Decision, Intent, Stop, decide};
 pub(crate) use prepare::ignored::Preserved;
@@ -151,6 +152,11 @@ fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) 
 /// Every pass of the merge, in order.
 fn passes(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
     edit::apply(merge, draft)?;
+    for (path, target, list) in reordered::find(merge.resource(), merge.old.unwrap_or(&Map::new()), merge.new) {
+        if let Some(list) = value_to_cfn(list, target.place, Select::Updatable)? {
+            draft.patch.put(&format!("/{path}"), list, merge.read.model);
+        }
+    }
     resend::add(merge, draft)?;
     if !draft.patch.is_empty() {
         derived::remove(merge, draft);

@@ -29,6 +29,8 @@ pub struct Recorded<'a> {
     pub outputs: &'a Map,
     /// Write-only values may be set in AWS although the inputs lack them, as after an import.
     pub imported: bool,
+    /// A program wrote the immutable inputs.
+    pub written: bool,
 }
 
 /// The changes that were found.

@@ -11,11 +11,13 @@ use value::{Map, Value};
 use super::emit::Change;
 use super::evidence::{Live, has_readable_immutable, is_empty_list, is_unreadable_immutable, removal_has_no_effect};
 use super::{Plan, Recorded};
+use crate::change::reordered;
 use crate::compare::input_context::{At, InputPath, Step};
 use crate::compare::transforms::EditTransforms;
-use crate::compare::{Comparison, Hidden, Secrecy, is_default, is_redundant};
+use crate::compare::{Comparison, Hidden, Secrecy, differ_in_dropped_qualifier, is_default, is_redundant};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
+use crate::model::requests::ChangeKind;
 use crate::model::resource_type::ResourceType;
 
 pub(super) struct Walk<'a> {
@@ -27,6 +29,8 @@ pub(super) struct Walk<'a> {
     pub(super) imported: bool,
     /// Whether the program may have changed since the last run, and the state has inputs to correct.
     is_edit: bool,
+    /// Whether a program wrote the old immutable inputs.
+    is_written: bool,
     /// The walk is inside a policy document, where every list is a set.
     pub(super) in_policy: bool,
     /// The tags property.
@@ -45,12 +49,16 @@ pub(super) fn plan(resource_type: ResourceType, recorded: Recorded<'_>, news: &M
         unrecorded: recorded.inputs.is_none(),
         imported: recorded.imported || recorded.inputs.is_none(),
         is_edit: is_edit && recorded.inputs.is_some(),
+        is_written: recorded.written,
         in_policy: false,
         tags: resource_type.tags().map(|tags| tags.property),
         transforms,
     };
     walk.declared(old, news, Object::of(resource_type), |name| Live::of(recorded.outputs.get(name)));
     let mut plan = walk.plan;
+    for (_, target, _) in reordered::find(resource_type.resource, old, news) {
+        plan.detailed.insert(target.path.replace('/', "."), ChangeKind::Update);
+    }
     plan.unreadable.extend(transforms.unreadable());
     plan.rules_ended = transforms.is_budget_exhausted();
     plan
@@ -200,6 +208,13 @@ impl<'a> Walk<'a> {
     fn is_applied(&self, old: Option<&Value>, new: &Value, live: Live<'_>, place: Place) -> bool {
         match live {
             Live::Unknown | Live::Absent => false,
+            Live::Present(live)
+                if self.is_written
+                    && place.is_immutable()
+                    && old.is_some_and(|old| differ_in_dropped_qualifier([old, new], live, place)) =>
+            {
+                false
+            }
             Live::Present(live) => {
                 // An exact comparison is needed to detect a property removed from a document.
                 let comparison = match place.is_document() {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{Finding, Findings, Kind};
 use crate::diagnostics::commands::{Argument, Pulumi};
 
-const NOTHING_FOUND: &str = "none needs a step; the state does not show lookups, or separate resources in other stacks";
+const NOTHING_FOUND: &str = "none needs a step; the state does not show lookups";
 
 /// Names every resource, because the user must act on each. The order in the state varies between deployments.
 pub(in crate::cli) fn messages(findings: &Findings, pulumi: Pulumi<'_>) -> Vec<String> {
@@ -24,10 +24,7 @@ pub(in crate::cli) fn summary(Findings { steps, gaps }: &Findings) -> Option<Str
         return steps.is_empty().then(|| NOTHING_FOUND.to_owned());
     }
     let gaps = sorted(gaps.iter().map(String::as_str).collect());
-    Some(format!(
-        "not checked in full:\n  {gaps}\nRead their warnings in the preview, and decline it if it removes an item that \
-         must stay."
-    ))
+    Some(format!("not checked in full:\n  {gaps}\nRead their warnings in the preview."))
 }
 
 fn sorted(mut lines: Vec<&str>) -> String {
@@ -49,10 +46,6 @@ impl Kind {
                 "these resources have `replaceWith` and an explicit name, so their replacement finds the name in use"
             }
             Self::ExportedCredential => "these stack outputs will become secrets, because they have a credential",
-            Self::CopiedEntry => {
-                "the next `up` of either provider can remove the items of separate resources, which a refresh has \
-                 recorded as inline"
-            }
             Self::ClearSecret => {
                 "the state has a secret input or a credential of these resources in clear, among their outputs"
             }
@@ -96,12 +89,6 @@ impl Kind {
                  Rotate the credentials if others can read the state's history or your logs."
                     .to_owned()
             }
-            Self::CopiedEntry => "Deploy all these imports in the first `up` after the switch, never with the Go \
-                                  provider, and then remove the options.\n\
-                                  In Python, write each as `import_='<ID>'`, with the same id.\n\
-                                  First read \"If you refreshed with the Go provider\" in the manual's migration.md.\n\
-                                  Nothing is needed if the program itself lists those items inline too."
-                .to_owned(),
             Self::ClearSecret => format!(
                 "After the switch and its first `up`, run `{}` once, without `--diff`, to encrypt them.\n\
                  Read its preview, and decline it if it deletes a resource that exists.\n\

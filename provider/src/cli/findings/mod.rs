@@ -1,16 +1,13 @@
 //! Finds the resources of a stack that need a step from the user around a switch or after a failed run, in the
 //! exported state alone.
 //!
-//! A finding has names and ids, and never the value of a property. Secrets are not read, so a list that they hide counts as
-//! not checked.
+//! A finding has names and ids, and never the value of a property. Secrets are not read.
 
 mod consents;
-mod copied_entries;
 mod message;
 mod old_resources;
 mod records;
 mod secrets;
-mod separate_entries;
 #[cfg(test)]
 #[cfg(feature = "embedded")]
 mod tests;
@@ -28,7 +25,7 @@ use crate::diagnostics::commands::Pulumi;
 use crate::inputs::autoname::has_generated_name;
 use crate::model::containers::Container;
 
-/// In the order of the report. The kind that can remove a permission comes last, where a long report ends.
+/// In the order of the report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Kind {
     FailedRun,
@@ -39,7 +36,6 @@ enum Kind {
     ReplaceWith,
     ExportedCredential,
     ClearSecret,
-    CopiedEntry,
 }
 
 /// A resource or a stack output, as a line of the report.
@@ -72,9 +68,7 @@ pub(super) struct Context<'a> {
 }
 
 pub(super) fn find(records: &Records, context: Context<'_>) -> Findings {
-    let typed = || records.managed().filter_map(|record| Some((record, (context.resource_by_token)(record.token())?)));
-
-    let Findings { mut steps, mut gaps } = copied_entries::find(records, typed());
+    let Findings { mut steps, mut gaps } = Findings::default();
     if context.has_unknown_types {
         gaps.push("those of the types that this provider lacks".to_owned());
     }
@@ -94,7 +88,8 @@ pub(super) fn find(records: &Records, context: Context<'_>) -> Findings {
     }
 
     steps.extend(records.unfinished().map(|(record, sign)| Finding::about(Kind::FailedRun, record, sign)));
-    for (record, resource) in typed() {
+    let typed = records.managed().filter_map(|record| Some((record, (context.resource_by_token)(record.token())?)));
+    for (record, resource) in typed {
         if !context.is_protected && empties_on_delete(record, resource) {
             steps.push(Finding::about(Kind::EmptyOnDelete, record, ""));
         }

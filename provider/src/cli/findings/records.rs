@@ -49,7 +49,6 @@ struct Exported<'a> {
     pending_replacement: bool,
     init_errors: Option<Vec<String>>,
     replace_with: Option<Vec<String>>,
-    dependencies: Option<Vec<String>>,
     created: Option<String>,
     modified: Option<String>,
     #[serde(borrow)]
@@ -71,7 +70,6 @@ pub(super) struct Record {
     pub(super) provider: Option<String>,
     pub(super) inputs: Map,
     pub(super) outputs: Map,
-    pub(super) dependencies: Vec<String>,
     pub(super) has_replace_with: bool,
     status: Status,
     created: Option<String>,
@@ -170,7 +168,6 @@ impl Record {
             provider: exported.provider,
             inputs: properties(exported.inputs)?,
             outputs: properties(exported.outputs)?,
-            dependencies: exported.dependencies.unwrap_or_default(),
             has_replace_with: is_set(&exported.replace_with),
             status,
             is_managed: exported.custom && !exported.external,

@@ -8,7 +8,6 @@ use serde_json::{Value as Json, json};
 
 use super::*;
 use crate::diagnostics::commands::Pulumi;
-use crate::model::shared_lists;
 
 const GO: Context<'static> = Context {
     resource_by_token: generated::resource,
@@ -91,122 +90,6 @@ fn empty() -> State {
 }
 
 #[test]
-fn refresh_copies_a_separate_policy_and_a_separate_rule() {
-    let state = State::read("state");
-    assert_eq!(state.names(Kind::CopiedEntry), ["api", "web"]);
-    let report = state.report();
-    assert!(report.contains(r#""api" (aws-native:iam:Role): has the items of "logs"; set the resource"#), "{report}");
-    assert!(report.contains("RoleName") && report.contains(r#"has the items of "ssh""#), "{report}");
-
-    assert_eq!(State::read("deployed").names(Kind::CopiedEntry), NONE);
-}
-
-#[test]
-fn rule_is_found_whole_or_pruned() {
-    let https = json!({"ipProtocol": "tcp", "fromPort": 443, "toPort": 443, "cidrIp": "0.0.0.0/0"});
-    for (other, expected) in [
-        (json!({"ipProtocol": "tcp"}), &["api", "web"][..]),
-        (json!({"ipProtocol": "6", "fromPort": 22, "toPort": 22, "cidrIp": "10.0.0.0/8"}), &["api", "web"]),
-        (json!({"ipProtocol": "udp"}), &["api"]),
-        (json!({"ipProtocol": "tcp", "fromPort": 22, "toPort": 23, "cidrIp": "10.0.0.0/8"}), &["api"]),
-    ] {
-        let state = State::read("state").set("web", "/inputs/securityGroupIngress", json!([https, other]));
-        assert_eq!(state.names(Kind::CopiedEntry), expected, "{other}");
-    }
-}
-
-#[test]
-fn entry_that_no_update_would_take_from_a_separate_resource_is_quiet() {
-    let logs = "urn:pulumi:dev::findings::aws-native:iam:RolePolicy::logs";
-    for (name, pointer, value) in [
-        ("logs", "/inputs/roleName", json!("another")),
-        ("logs", "/inputs/policyName", json!("another")),
-        ("logs", "/external", json!(true)),
-        ("logs", "/delete", json!(true)),
-        ("api", "/outputs/__shared", json!({"Policies": true})),
-        ("api", "/outputs/__unclaimed", json!(true)),
-        ("api", "/dependencies", json!([logs])),
-    ] {
-        assert_eq!(State::read("state").set(name, pointer, value).names(Kind::CopiedEntry), ["web"], "{pointer}");
-    }
-
-    let other_list = State::read("state").set("api", "/outputs/__shared", json!({"ManagedPolicyArns": true}));
-    assert_eq!(other_list.names(Kind::CopiedEntry), ["api", "web"]);
-}
-
-#[test]
-fn separate_resource_may_be_of_the_classic_provider() {
-    let mut state = State::read("state");
-    let group = state.resource("web")["id"].clone();
-    let names = |policy: &str, direction: &str| {
-        let rule = json!({"type": direction, "securityGroupId": group, "protocol": "tcp", "fromPort": 22, "toPort": 22,
-            "cidrBlocks": ["192.0.2.0/24", "10.0.0.0/8"]});
-        let state = State::read("state").without("logs").without("ssh");
-        let state = state.add("aws:iam/rolePolicy:RolePolicy", "policy", &json!({"role": "api", "name": policy}));
-        state.add("aws:ec2/securityGroupRule:SecurityGroupRule", "rule", &rule).names(Kind::CopiedEntry)
-    };
-    assert_eq!(names("logs", "ingress"), ["api", "web"]);
-    assert_eq!(names("another", "egress"), NONE);
-}
-
-#[test]
-fn encrypted_keys_match_nothing() {
-    let names = |endpoint: Json| {
-        let entry = json!({"protocol": "https", "endpoint": endpoint, "topicArn": "news"});
-        let state = State::read("deployed").add("aws-native:sns:Topic", "news", &json!({"subscription": [entry]}));
-        state.add("aws-native:sns:Subscription", "hook", &entry).names(Kind::CopiedEntry)
-    };
-    assert_eq!(names(json!("https://example.com")), ["news"]);
-    assert_eq!(names(secret()), NONE);
-}
-
-#[test]
-fn secret_id_is_not_printed() {
-    let report = State::read("state").set("api", "/inputs/roleName", secret()).report();
-    assert!(report.contains("<ID AS JSON>") && !report.contains("RoleName"), "{report}");
-}
-
-#[test]
-fn every_row_finds_its_entry_and_every_separate_type_has_a_row() {
-    let rows = Vec::from_iter(separate_entries::rows());
-    let table = include_str!("../../../compat/separate-entries.tsv");
-    assert_eq!(rows.len(), table.lines().filter(|line| !line.starts_with('#')).count(), "a row names no shared list");
-
-    for row in rows.iter().filter(|row| row.token.starts_with("aws-native:")) {
-        let properties = generated::resource(row.token).unwrap_or_else(|| unreachable!("{}", row.token)).properties();
-        for name in row.sources.iter().map(|(_, name)| *name).chain([row.owner]) {
-            assert!(properties.get(name).is_some(), "{} has no {name}", row.token);
-        }
-        // Without a part of the key, an entry would match those of other resources.
-        let inputs = Json::from_iter(properties.iter().map(|it| (it.name(), "x")));
-        let state = empty().add(row.token, "separate", &inputs);
-        let records = Records::parse(state.0.to_string().as_bytes()).unwrap();
-        let entries = row.entries(records.current().next().unwrap());
-        let is_whole = row.sources.iter().any(|(key, _)| *key == ".");
-        assert!(is_whole || row.list.key(&entries[0]) != row.list.key(&Value::Null), "{} gives no key", row.token);
-    }
-
-    // Their services add the entries, so no property of theirs has one.
-    let through_a_service = [
-        "AWS::APS::Scraper",
-        "AWS::AutoScaling::AutoScalingGroup",
-        "AWS::ECS::Service",
-        "AWS::EKS::Capability",
-        "AWS::SageMaker::Cluster",
-    ];
-    let lists: Vec<cfn::shared_list::SharedList> =
-        serde_saphyr::from_str(include_str!("../../../../cf-schemas/semantics/shared-lists.yaml")).unwrap();
-    assert_eq!(lists.len(), shared_lists::all().len());
-    for list in lists {
-        let separate = list.filled_by.iter().filter(|name| !through_a_service.contains(&name.as_str()));
-        for token in separate.filter_map(|name| Some(generated::resource_by_cfn(name)?.token())) {
-            let mut own = rows.iter().filter(|row| row.list.cfn_type == list.r#type && row.list.path == list.path);
-            assert!(own.any(|row| row.token == token), "separate-entries.tsv lacks {token} for {}", list.path);
-        }
-    }
-}
-
-#[test]
 fn nested_secret_is_in_clear_until_a_refresh_encrypts_it() {
     let state = State::read("deployed");
     assert_eq!(state.names(Kind::ClearSecret), IN_CLEAR);
@@ -275,7 +158,7 @@ fn output_is_named_only_if_it_has_a_credential_in_clear() {
 #[test]
 fn first_deployment_ends_only_the_findings_that_need_no_repair() {
     let kinds = |state: &State, context| BTreeSet::from_iter(state.findings(context).iter().map(|it| it.kind));
-    let lasting = [Kind::ExportedCredential, Kind::ClearSecret, Kind::CopiedEntry];
+    let lasting = [Kind::ExportedCredential, Kind::ClearSecret];
     assert_eq!(Vec::from_iter(kinds(&State::read("deployed"), DEPLOYED)), lasting[..2]);
     assert_eq!(kinds(&State::read("state"), DEPLOYED), lasting.into());
     assert_eq!(kinds(&State::read("failed"), DEPLOYED), [Kind::OldResource, Kind::PendingCreate].into());
@@ -318,51 +201,6 @@ fn odd_records_are_reported_as_not_checked() {
         let expected =
             if resources == "null" { "none needs a step" } else { "not checked in full:\n  those whose record" };
         assert!(summary(&findings).unwrap().starts_with(expected), "{resources}");
-    }
-}
-
-#[test]
-fn every_role_and_every_separate_policy_is_named_in_order_until_its_import() {
-    let mut state = empty();
-    for role in (0..30).rev().map(|index| format!("role{index:02}")) {
-        let policies =
-            Vec::from_iter((0..7).map(|index| json!({"policyName": format!("{role}-{index}"), "roleName": role})));
-        state = state.add("aws-native:iam:Role", &role, &json!({"roleName": role, "policies": policies}));
-        for policy in &policies {
-            state = state.add("aws-native:iam:RolePolicy", policy["policyName"].as_str().unwrap(), policy);
-        }
-    }
-
-    let report = state.report();
-    let lines = Vec::from_iter(report.lines().filter(|line| line.contains("`import: ")));
-    assert!(lines.len() == 30 && lines.is_sorted(), "{report}");
-    assert!(lines.iter().all(|line| (0..7).all(|index| line.contains(&format!("-{index}\"")))), "{report}");
-    assert!(report.contains("In Python, write each as `import_='<ID>'`"), "{report}");
-
-    let imported = state.set("role00", "/outputs/__unclaimed", json!(true)).names_in(DEPLOYED, Kind::CopiedEntry);
-    assert_eq!((imported.len(), imported[0].as_str()), (29, "role01"));
-    let mixed = State::read("state").report();
-    assert!(mixed.ends_with("lists those items inline too."), "{mixed}");
-}
-
-#[test]
-fn list_that_a_secret_hides_is_reported_as_not_checked() {
-    let gaps = |state: State| {
-        let gaps = state.check(GO).gaps;
-        Vec::from_iter(gaps.iter().map(|line| line.split('"').nth(1).unwrap().to_owned()))
-    };
-    assert_eq!(gaps(State::read("state")), NONE);
-    for (name, pointer, value) in [
-        ("api", "/inputs/policies", secret()),
-        ("api", "/inputs/policies", json!([{"policyName": secret()}])),
-        ("logs", "/inputs/policyName", secret()),
-        ("logs", "/inputs/roleName", secret()),
-    ] {
-        let state = || State::read("state").without("reports").without("worker").set(name, pointer, value.clone());
-        assert_eq!(gaps(state()), ["api"], "{pointer}");
-        assert!(summary(&state().check(GO)).unwrap().starts_with("not checked in full:\n  \"api\" ("));
-        assert_eq!(gaps(state().set("api", "/outputs/__shared", json!({"Policies": true}))), NONE, "{pointer}");
-        assert_eq!(gaps(state().without("logs")), NONE, "{pointer}");
     }
 }
 

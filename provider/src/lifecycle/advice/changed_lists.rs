@@ -3,51 +3,54 @@
 use value::Urn;
 
 use super::hidden::refresh_step;
-use crate::change::patch::{Conflict, ConflictKind, Overwritten, OverwrittenValue};
+use crate::change::patch::{Conflict, ConflictKind, LiveChange};
+use crate::diagnostics::manual::Topic;
 use crate::model::ignore_changes::IgnoreChanges;
 
 const ADOPT: &str = "make the same change in the program or undo it in AWS, then run `pulumi up` again.";
 const LOOKALIKES: &str =
     "Some items of the list differ only in values that AWS does not return, so it is unclear which item is which.";
 
-/// The warning before a write that undoes changes in AWS, or removes its values.
-pub(in crate::lifecycle) fn overwritten(overwritten: &Overwritten) -> Option<String> {
-    let Overwritten { changes, omitted } = overwritten;
-    let changes = listing(changes).map(|(lists, lines)| {
+/// The error of an update that would undo changes in AWS.
+pub(in crate::lifecycle) fn overwrites(changes: &[LiveChange], urn: &Urn) -> String {
+    format!(
+        "updating resource: nothing was changed, because the update would overwrite changes that were made outside the \
+         program:\n{}\n  \
+         The plan did not show this, because an update sends more than your edit, such as the whole list.\n  \
+         next step: {ADOPT}\n  \
+         {}\n  \
+         caution: that command also reverts every other change to the resource.{}",
+        listing(changes),
+        refresh_step("Or let Pulumi overwrite them", urn),
+        Topic::UNPLANNED_REMOVAL
+    )
+}
+
+/// The warning before a write that removes values of unknown origin from entries that no read tells apart.
+pub(in crate::lifecycle) fn in_lookalikes(values: &[LiveChange]) -> Option<String> {
+    let mut lists = Vec::from_iter(values.iter().filter_map(|value| value.path.split('[').next()));
+    lists.dedup();
+    (!lists.is_empty()).then(|| {
         format!(
-            "this update overwrites changes to {lists} that were made outside the program:\n{lines}\n  \
-             The plan did not show this, because an update sends the whole list even if you edit only one item.\n  \
-             next step: to get a change back, make it in the program and deploy again."
-        )
-    });
-    let omissions = listing(omitted).map(|(lists, lines)| {
-        format!(
-            "this update removes values that AWS has in {lists}:\n{lines}\n  \
+            "this update removes values that AWS has in {}:\n{}\n  \
              {LOOKALIKES} The update sends those items as the program has them.\n  \
              next step: to restore them, add each to its item in the program and deploy again. The indexes are AWS's, so \
-             they do not show which item had a value."
+             they do not show which item had a value.",
+            lists.join(", "),
+            listing(values)
         )
-    });
-    changes.into_iter().chain(omissions).reduce(|first, second| format!("{first}\n{second}"))
+    })
 }
 
-/// The lists that have the values, and a line for each value. Returns `None` if there are none.
-fn listing(values: &[OverwrittenValue]) -> Option<(String, String)> {
-    let mut lists: Vec<_> = values.iter().filter_map(|value| value.path.split('[').next()).collect();
-    lists.dedup();
-    if lists.is_empty() {
-        return None;
-    }
-
-    let lines: Vec<_> = values.iter().map(describe).collect();
-    Some((lists.join(", "), lines.join("\n")))
+fn listing(values: &[LiveChange]) -> String {
+    Vec::from_iter(values.iter().map(describe)).join("\n")
 }
 
-fn describe(OverwrittenValue { path, entry, value }: &OverwrittenValue) -> String {
+fn describe(LiveChange { path, entry, value }: &LiveChange) -> String {
     let entry = entry.as_ref().map(|key| format!(" ({key})")).unwrap_or_default();
     match value {
-        Some(value) => format!("    {path}{entry} was {value} in AWS"),
-        None => format!("    {path}{entry} had been removed in AWS"),
+        Some(value) => format!("    {path}{entry} is {value} in AWS"),
+        None => format!("    {path}{entry} was removed in AWS"),
     }
 }
 

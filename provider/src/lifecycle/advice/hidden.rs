@@ -1,7 +1,7 @@
 //! Messages about live values that the plan of an update does not show.
 
 use metadata::view::Resource;
-use value::{Map, Urn};
+use value::{Map, PropertyPath, Urn};
 
 use crate::change::patch::Entries;
 use crate::change::plan::Plan;
@@ -12,13 +12,13 @@ use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::state::stored::StoredState;
 use crate::state::unlisted::Fate;
-use crate::state::{immutable, masks};
+use crate::state::{growing, immutable, masks, write_only};
 
-/// The warnings for an update, and its preview, about masks that it sends and entries that it removes.
+/// The warnings for an update, and its preview, about masks in the program and entries that it removes.
 pub(in crate::lifecycle) fn of_update(resource_type: ResourceType, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
     let (state, news) = (&sides.state, &*sides.news);
     let Some(olds) = sides.recorded().inputs.filter(|_| !plan.detailed.is_empty()) else { return Vec::new() };
-    let mut warnings = Vec::from_iter(masked(resource_type, state, olds, news));
+    let mut warnings = Vec::from_iter(printed_masks(resource_type, state, news));
     for list in state.unlisted(olds, news, state.outputs()).iter().filter(|list| list.is_outer_list_changed) {
         if let Some(named) = Entries::of(list, list.entries.iter().filter(|entry| entry.fate == Fate::Named)) {
             warnings.push(format!(
@@ -31,26 +31,50 @@ pub(in crate::lifecycle) fn of_update(resource_type: ResourceType, sides: &Sides
     warnings
 }
 
-fn masked(resource_type: ResourceType, state: &StoredState, olds: &Map, news: &Map) -> Option<String> {
-    let object = Object::of(resource_type);
-    if !state.outputs().values().any(masks::may_have_any) {
+/// The import of another provider or release prints masks into the program, where they count as the user's choice.
+fn printed_masks(resource_type: ResourceType, state: &StoredState, news: &Map) -> Option<String> {
+    if !state.is_imported() {
         return None;
     }
-    let mut live = masks::filled(olds, state.outputs(), object).into_owned();
-    live.retain(|name, _| news.contains_key(name) || !olds.contains_key(name));
-    // An import by an earlier release printed its masks into the program.
-    let written =
-        if state.is_imported() { masks::resolved(&Map::new(), news, object).into_owned() } else { news.clone() };
-    let paths = masks::unknown(&written, &live, object);
+    let paths = masks::unknown(&Map::new(), news, Object::of(resource_type));
     (!paths.is_empty()).then(|| {
         format!(
-            "this update can overwrite {} with a placeholder such as ****.\n  \
-             AWS returns a placeholder instead of the real value. The program has no value there, so the update \
-             sends the placeholder back.\n  \
-             next step: set the value in the program.",
+            "the program has a placeholder such as **** in {}, which this update sends as the value.\n  \
+             next step: if an import has printed it, write the real value instead.",
             paths.join(", ")
         )
     })
+}
+
+/// The error of a preview whose update would send a placeholder for a secret. The update itself judges a new read.
+pub(in crate::lifecycle) fn planned_guess(
+    resource_type: ResourceType,
+    sides: &Sides<'_>,
+    plan: &Plan,
+) -> Option<String> {
+    let (object, state, news) = (Object::of(resource_type), &sides.state, &*sides.news);
+    let olds = sides.recorded().inputs.filter(|_| !plan.detailed.is_empty() && plan.replaces.is_empty())?;
+    let mut paths = Vec::new();
+    if state.outputs().values().any(masks::may_have_any) {
+        let mut live = masks::filled(olds, state.outputs(), object).into_owned();
+        live.retain(|name, _| news.contains_key(name) || !olds.contains_key(name));
+        paths = masks::unknown(news, &live, object);
+    }
+    if state.is_imported() {
+        let empty = write_only::empty_credentials(news, object, &PropertyPath::new()).into_iter();
+        paths.extend(empty.filter(|path| plan.detailed.keys().any(|planned| path.starts_with(planned))));
+    }
+    (!paths.is_empty()).then(|| guessed_secrets(&paths))
+}
+
+pub(in crate::lifecycle) fn guessed_secrets(paths: &[String]) -> String {
+    format!(
+        "updating resource: nothing was changed, because the update would overwrite {} with a placeholder.\n  \
+         AWS does not return the real value, and the program has none.\n  \
+         next step: set the value in the program, outside `ignoreChanges`. If you do not know it, choose a new one.{}",
+        paths.join(", "),
+        Topic::GUESSED_SECRET
+    )
 }
 
 /// The error of an update that would remove entries which no plan has shown.
@@ -79,19 +103,31 @@ pub(super) fn refresh_step(introduction: &str, urn: &Urn) -> String {
     }
 }
 
-/// The warning of a refresh that found another value in AWS for immutable inputs.
-pub(in crate::lifecycle) fn immutable_drift(paths: &[String]) -> Option<String> {
+/// The warnings of a refresh that found another value in AWS for inputs that no update can restore.
+pub(in crate::lifecycle) fn immutable_drift(resource: Resource, paths: &[String]) -> Vec<String> {
+    let (grown, others): (Vec<_>, Vec<_>) =
+        paths.iter().map(String::as_str).partition(|path| growing::has(resource, path));
+    let mut warnings = Vec::new();
+    if !grown.is_empty() {
+        warnings.push(format!(
+            "{} has been raised in AWS and now differs from the program.\n  \
+             AWS never lowers it, so updates keep the new value.\n  \
+             next step: copy it from the resource's outputs into the program.",
+            grown.join(", ")
+        ));
+    }
     // A preview stores no refresh, and without one the advised edit would plan a replacement.
-    (!paths.is_empty()).then(|| {
-        format!(
+    if !others.is_empty() {
+        warnings.push(format!(
             "{} changed in AWS and now differs from the program.\n  \
              Only a replacement could change that back, so the resource stays as it is.\n  \
              next step: to accept the new value, copy it from the resource's outputs into the program and deploy \
              with `{}`.",
-            paths.join(", "),
+            others.join(", "),
             Pulumi::UNKNOWN_STACK.plain("up --refresh")
-        )
-    })
+        ));
+    }
+    warnings
 }
 
 /// The warning for a replacement whose cause may be a refresh by the Go provider or an earlier release.

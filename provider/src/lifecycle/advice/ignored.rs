@@ -34,7 +34,7 @@ pub(in crate::lifecycle) fn misspelled(resource: Resource, ignore_changes: &Igno
     warnings
 }
 
-/// The warnings for values that the plan showed and the update does not send, and for those that it cannot keep.
+/// The warnings for values that the plan showed and the update does not send.
 pub(in crate::lifecycle) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec<String> {
     let parsed = plan.detailed.iter().filter_map(|(path, kind)| Some((PropertyPath::parse(path).ok()?, *kind)));
     let changes: Vec<_> = parsed.collect();
@@ -56,14 +56,6 @@ pub(in crate::lifecycle) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec<
              next step: none, unless you want to change the value. In that case, remove its path from \
              `ignoreChanges`.",
             shown.join(", ")
-        ));
-    }
-    if !preserved.overwritten.is_empty() {
-        warnings.push(format!(
-            "the update replaces an item of {}, and does not keep its values that `ignoreChanges` lists.\n  \
-             Those values had changed in AWS, and the new item does not get them.\n  \
-             next step: check the new item's values in AWS.",
-            preserved.overwritten.join(", ")
         ));
     }
     warnings

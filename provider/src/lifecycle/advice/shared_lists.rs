@@ -61,7 +61,8 @@ pub(in crate::lifecycle) fn omitted(findings: &[Finding]) -> Vec<String> {
     })
 }
 
-/// The warnings for an update, and its preview, about removed entries that the program may never have listed.
+/// The warnings for an update, and its preview, about removed entries that the program may never have listed. Unless the
+/// list is exclusive, the user has been asked about each.
 pub(in crate::lifecycle) fn removed(
     resource_type: ResourceType,
     state: &StoredState,
@@ -82,19 +83,12 @@ pub(in crate::lifecycle) fn removed(
         ),
         false => format!("run `{restore}` afterward to create it again"),
     };
-    let prevention = match is_exclusive {
-        true => "",
-        false => {
-            "keep it by importing this resource again before you deploy; migration.md shows how.\n  \
-             If the update is already running, "
-        }
-    };
 
     let mut warnings = messages(&ownership.unverified(resource_type, write), |list, entries| {
         format!(
             "this update removes items of {list} that the program does not list: {entries}.\n  \
              A refresh or an import may have recorded them for this resource although they belong to another.\n  \
-             next step: if another resource manages such an item, {prevention}{remedy}."
+             next step: if another resource manages such an item, {remedy}."
         )
     });
     warnings.extend(messages(&ownership.replaced_defaults(resource_type, write), |list, entries| {

@@ -4,13 +4,18 @@
 //! identifier, so `finalSnapshotName` takes no snapshot, and a schedule is looked up in the default group.
 //! The update handler gets a read as the previous model, so it cannot see that a write-only input was removed.
 
+use std::collections::BTreeSet;
+
 use metadata::view::Resource;
 use value::Map;
 
+use crate::change::plan::Plan;
 use crate::change::removals::{self, Remedy, Removal};
 use crate::lifecycle::sides::Sides;
 use crate::model::containers::Container;
+use crate::model::marks::Mark;
 use crate::model::substitutions;
+use crate::model::updates::{self, NOT_RESENT, Row, Target};
 use crate::model::writes::{self, UnseenInput};
 
 /// The warnings for inputs that a create or an update introduces.
@@ -48,6 +53,33 @@ pub(in crate::lifecycle) fn of_update(resource: Resource, sides: &Sides<'_>) -> 
         ));
     }
     warnings
+}
+
+/// The warnings about unchanged inputs that an update must send again, although that disturbs the resource.
+///
+/// They are no lines of the plan, where they could trigger `replaceOnChanges`.
+pub(in crate::lifecycle) fn resent(resource: Resource, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
+    let property = |path: &String| path.split(['.', '[']).next().map(str::to_owned);
+    let edited = BTreeSet::from_iter(plan.detailed.keys().filter_map(property));
+    if edited.iter().all(|name| plan.tags.as_ref() == Some(name)) {
+        return Vec::new();
+    }
+
+    let is_resent = |target: &Target| {
+        let input = sides.news.get(&target.path).filter(|_| !edited.contains(&target.path));
+        input.is_some_and(|input| target.place.is_write_only() || target.place.touches(input, Mark::WriteOnly))
+    };
+    let warning = |row: &Row| {
+        let targets = row.paths.iter().filter_map(|path| updates::resolve(resource, path));
+        let names = Vec::from_iter(targets.filter(is_resent).map(|target| target.path));
+        let effect = row.effect.filter(|_| !names.is_empty())?;
+        Some(format!(
+            "this update {effect}, because it must send the unchanged {} again.\n  \
+             AWS does not return that input, and may lose what an update omits.",
+            names.join(", ")
+        ))
+    };
+    updates::rows(&NOT_RESENT, resource).filter_map(warning).collect()
 }
 
 fn of_removal(removal: &Removal) -> Option<String> {

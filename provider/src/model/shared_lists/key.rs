@@ -122,6 +122,19 @@ impl SharedList {
         }
     }
 
+    /// The parts of an entry's key that the stack's config may show: a rule's ports, or a name in IAM.
+    pub(crate) fn public_name(&self, entry: &Value) -> String {
+        let count = if self.ip_permission { 3 } else { usize::from(self.grants_access()) };
+        let leaves = self.key.iter().take(count).flat_map(|path| leaves(entry, path));
+        let texts = leaves.filter(|(_, is_secret)| !is_secret).filter_map(|(value, _)| text(value));
+        Vec::from_iter(texts.map(|text| text.rsplit('/').next().unwrap_or_default().to_owned())).join("-")
+    }
+
+    /// Whether a digest of the entry's key could not give away an address or another secret.
+    pub(crate) fn has_public_key(&self, entry: &Value) -> bool {
+        !self.ip_permission && self.secret.is_empty() && !self.has_secret_key(entry)
+    }
+
     fn part<'v>(&self, entry: &'v Value, path: &str) -> Cow<'v, str> {
         let mut values = Vec::new();
         visit_leaves(entry, false, path, &mut |value, _| values.extend(text(value).map(canonical)));

@@ -25,6 +25,8 @@ pub(crate) struct SharedList {
     ip_permission: bool,
     default: &'static [&'static [(&'static str, &'static str)]],
     pub(crate) secret: &'static [&'static str],
+    /// The type whose inputs are one entry, and its property with the id of the list's resource.
+    pub(crate) separate: Option<(&'static str, &'static str)>,
 }
 
 /// Every shared list, sorted by type.
@@ -144,6 +146,11 @@ mod tests {
                 let ty = follow(place.ty, &format!("{rest}/*/{key}"));
                 let is_scalar = matches!(ty, Some(Type::String | Type::Integer | Type::Enum(_) | Type::Any));
                 assert!(is_scalar, "{list:?} {key} {ty:?}");
+            }
+            if let Some((cfn_type, owner)) = list.separate {
+                let separate = generated::resource_by_cfn(cfn_type).unwrap_or_else(|| unreachable!("{list:?}"));
+                let has = |name: &&str| separate.properties().get_cfn(name).is_some();
+                assert!(name == list.path && has(&owner) && keys.iter().all(has), "{list:?}");
             }
             for name in list.secret {
                 assert!(follow(place.ty, &format!("{rest}/*/{name}")).is_some(), "{list:?} {name}");

@@ -35,6 +35,8 @@ mod identifier;
 mod import;
 mod state;
 
+pub(crate) use state::with_flat_state;
+
 pub(crate) const TOKEN: &str = "aws-native:index:ExtensionResource";
 pub(crate) const TYPE: &str = "type";
 pub(crate) const PROPERTIES: &str = "properties";

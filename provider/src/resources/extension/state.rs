@@ -71,3 +71,14 @@ fn entries(object: Option<&Value>) -> Map {
         false => entries,
     }
 }
+
+/// Lets `edit` see the type, the state and the new inputs with the properties at the top level. Its changes to the state
+/// count if it returns true.
+pub(crate) fn with_flat_state(state: &mut Map, news: &Map, edit: impl FnOnce(&str, &mut Map, &Map) -> bool) {
+    let Some(inputs) = checkpoint::inputs(state) else { return };
+    let Some(cfn_type) = inputs.get(super::TYPE).and_then(|name| name.unsecret().as_str()) else { return };
+    let mut flat = flatten_state(state);
+    if edit(cfn_type, &mut flat, &flatten_inputs(news)) {
+        *state = nest_state(inputs, flat);
+    }
+}

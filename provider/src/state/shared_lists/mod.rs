@@ -31,6 +31,8 @@ pub(crate) struct Ownership(BTreeMap<String, Notes>);
 struct Notes {
     /// Every entry in the stored inputs comes from a program. A refresh by the Go provider adds foreign ones.
     verified: bool,
+    /// The list was under `ignoreChanges` while unverified, so the engine's copy of it may not be a program's.
+    ignored: bool,
     /// Entries that are the program's although the inputs lack them: a failed update sent them, or AWS ignored their removal.
     held: Digests,
     /// The loose matches that a write has proven.
@@ -40,6 +42,7 @@ struct Notes {
 }
 
 const VERIFIED: &str = "verified";
+const IGNORED: &str = "ignored";
 const DIGESTS: [&str; 3] = ["held", "resolved", "suspects"];
 
 /// A list in some inputs and in a read.
@@ -72,7 +75,8 @@ impl Ownership {
                 )
             });
             let verified = stored.get(VERIFIED).unwrap_or(stored).unsecret().as_bool() == Some(true);
-            Notes { verified, held, resolved, suspects }
+            let ignored = stored.get(IGNORED).and_then(|it| it.unsecret().as_bool()) == Some(true);
+            Notes { verified, ignored, held, resolved, suspects }
         };
         let lists = stored.unsecret().as_object().into_iter().flatten();
         Self(lists.map(|(path, stored)| (path.clone(), notes(stored.unsecret()))).collect())
@@ -81,13 +85,14 @@ impl Ownership {
     /// A list is `true` if it is only verified. Digests are secret, because a short key can be guessed from one.
     pub(crate) fn serialize(self) -> Option<Value> {
         let mut lists = Map::new();
-        for (path, Notes { verified, held, resolved, suspects }) in self.0 {
+        for (path, Notes { verified, ignored, held, resolved, suspects }) in self.0 {
             let digests = DIGESTS.into_iter().zip([held, resolved, suspects]).filter(|(_, set)| !set.0.is_empty());
             let mut fields: Map = digests
                 .map(|(name, set)| {
                     (name.to_owned(), Value::secret(set.0.into_iter().map(Value::from).collect::<Value>()))
                 })
                 .collect();
+            fields.extend((ignored && !verified).then(|| (IGNORED.to_owned(), true.into())));
             if !fields.is_empty() {
                 fields.insert(VERIFIED.to_owned(), verified.into());
                 lists.insert(path, fields.into());
@@ -101,6 +106,18 @@ impl Ownership {
     /// Whether every entry of the list in the stored inputs is known to come from a program.
     pub(crate) fn is_verified(&self, list: &SharedList) -> bool {
         self.0.get(list.path).is_some_and(|notes| notes.verified)
+    }
+
+    pub(crate) fn was_ignored(&self, list: &SharedList) -> bool {
+        self.0.get(list.path).is_some_and(|notes| notes.ignored)
+    }
+
+    pub(crate) fn note_ignored(&mut self, list: &SharedList) {
+        self.notes(list).ignored = true;
+    }
+
+    pub(crate) fn verify(&mut self, list: &SharedList) {
+        self.notes(list).verified = true;
     }
 
     /// Returns `live` with only the entries that `inputs` lists, in their order. A list that they lack becomes null.

@@ -101,17 +101,20 @@ impl Ownership {
 
     /// The entries that an update removes although they may have come from a refresh and not from the program.
     pub(crate) fn unverified(&self, resource_type: ResourceType, write: Write<'_>) -> Vec<Finding> {
-        let mut findings = Vec::new();
-        for old in self.compare_if(resource_type, write.old, write.live, |list| !self.is_verified(list)) {
-            let Some(new) = self.compare(old.list, write.new, write.live) else { continue };
+        let lists = shared_lists::of(resource_type.cfn_type()).filter(|list| !self.is_verified(list));
+        lists.filter_map(|list| Finding::of(list, write.old, &self.removed(list, write))).collect()
+    }
 
-            // Dropping an entry removes nothing if AWS lacks it, or if the new inputs match it under another key.
-            let still_listed = new.pairing.certain();
-            let mut removed = old.dropped(write.new);
-            removed.retain(|&at| old.pairing.partners[at].is_some_and(|live_at| !still_listed.contains(&live_at)));
-            findings.extend(Finding::of(old.list, write.old, &removed));
-        }
-        findings
+    /// The indexes of the old entries that an update removes from AWS.
+    pub(crate) fn removed(&self, list: &'static SharedList, write: Write<'_>) -> Vec<usize> {
+        let [old, new] = [write.old, write.new].map(|inputs| self.compare(list, inputs, write.live));
+        let Some((old, new)) = old.zip(new) else { return Vec::new() };
+
+        // Dropping an entry removes nothing if AWS lacks it, or if the new inputs match it under another key.
+        let still_listed = new.pairing.certain();
+        let mut removed = old.dropped(write.new);
+        removed.retain(|&at| old.pairing.partners[at].is_some_and(|live_at| !still_listed.contains(&live_at)));
+        removed
     }
 
     /// AWS's own entries that an update removes by first setting their list. A separate resource can look the same.

@@ -9,6 +9,7 @@ use super::first_program::AssumedPaths;
 use super::{Earlier, StoredState, checkpoint, is_set};
 use crate::model::place::items;
 use crate::model::resource_type::ResourceType;
+use crate::state::adoption::Gap;
 use crate::state_keys::{
     ACCOUNT, ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, SPENT, STACK, UNCLAIMED, is_envelope,
 };
@@ -153,6 +154,10 @@ pub(crate) fn unmark_import_inputs(inputs: &mut Map) -> bool {
 /// The outputs of an import once a program has repeated its inputs, so that a later omission is a removal.
 pub(crate) fn claimed_import(resource_type: ResourceType, outputs: &Map, program: &Map) -> Map {
     let mut state = StoredState::parse(resource_type, outputs, None).without_rejected_entries(program);
+    // The engine also stores the inputs of a program that omits values, if the update that was to record that has failed.
+    if state.clone().claimed_by(program).1.is_some_and(|adoption| adoption.gap != Gap::None) {
+        return outputs.clone();
+    }
     // The first run kept these values without an update, and this one must not take them for edits.
     state.take_ambiguous(program, Earlier { checkpoint: checkpoint::inputs(outputs), engine: None });
 

@@ -2,9 +2,7 @@
 
 use value::{Map, Value};
 
-use crate::model::shared_lists::SharedList;
-use crate::state::shared_lists::Ownership;
-use crate::state_keys::{ACCOUNT, CREATED, PENDING, PREVIOUS, REGION, SHARED, SPENT, STACK, UNCLAIMED, WRITTEN};
+use crate::state_keys::{ACCOUNT, CREATED, PENDING, PREVIOUS, REGION, SHARED, SPENT, STACK, WRITTEN};
 
 /// Whether this provider stored the outputs, even if only in a refresh. Some outputs have no sign of it.
 pub(crate) fn is_stored_by_this_provider(stored: &Map) -> bool {
@@ -14,11 +12,6 @@ pub(crate) fn is_stored_by_this_provider(stored: &Map) -> bool {
 /// Whether this provider has created, updated or imported the resource. Some outputs have no sign of it.
 pub(crate) fn is_written_by_this_provider(stored: &Map) -> bool {
     [CREATED, WRITTEN].iter().any(|key| stored.contains_key(*key))
-}
-
-/// Whether an update is known to remove only entries that a program has listed. It keeps those of an import.
-pub(crate) fn removes_only_program_entries(stored: &Map, list: &SharedList) -> bool {
-    stored.contains_key(UNCLAIMED) || stored.get(SHARED).is_some_and(|notes| Ownership::parse(notes).is_verified(list))
 }
 
 /// Whether the outputs have the state of any resource that they replaced.

@@ -8,7 +8,7 @@ use super::{Creation, Origin, StoredState};
 use crate::model::tags;
 use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
 use crate::state::last_write::LastWrite;
-use crate::state::origins::{Cause, Origins};
+use crate::state::origins::Origins;
 use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::shared_lists::Ownership;
@@ -75,20 +75,16 @@ impl StoredState {
         unlisted::find(self.resource_type, &versions, &masks::filled(olds, live, self.object()), || self.drifted(live))
     }
 
-    /// The inputs that `live` shows to be applied: what a refresh would store, but after a failed update only for the
-    /// inputs that it sent. A difference in the others is drift, which takes a refresh to show.
+    /// The inputs that `live` shows to be applied: what a refresh would store, but after a failed update only at the
+    /// paths that it changed. Any other difference is drift, which takes a refresh to show.
     pub(crate) fn applied(&self, live: &Map) -> Map {
-        let mut applied = self.drifted(live);
-        if let Some(inputs) = &self.inputs {
-            immutable::keep(inputs, &mut applied, self.resource_type);
+        let mut drifted = self.drifted(live);
+        let Some(inputs) = &self.inputs else { return drifted };
+        immutable::keep(inputs, &mut drifted, self.resource_type);
+        match self.pending.sent.as_ref().filter(|sent| **sent != Outline::default()) {
+            Some(sent) if self.creation() == Creation::Complete => sent.overlay(inputs.clone(), &drifted),
+            _ => drifted,
         }
-        let sent = self.pending.sent.as_ref().filter(|sent| **sent != Outline::default());
-        if let (Some(sent), Some(inputs), Creation::Complete) = (sent, &self.inputs, self.creation()) {
-            applied.retain(|name, _| sent.has(name));
-            applied
-                .extend(inputs.iter().filter(|(name, _)| !sent.has(name)).map(|(name, it)| (name.clone(), it.clone())));
-        }
-        applied
     }
 
     /// The inputs with all the drift in `live`, also that of immutable values.
@@ -97,11 +93,11 @@ impl StoredState {
         self.compare(&self.last_write(&live), &live).inputs
     }
 
-    /// `applied` with the drift in `live` that cannot be AWS's own answer to a write. Only a state that has followed the
-    /// resource since one of our writes can tell.
+    /// `applied` with the drift in `live` that cannot be AWS's own answer to a write.
     pub(crate) fn with_certain_drift<'m>(&self, applied: &'m Map, live: &Map) -> Cow<'m, Map> {
         let is_repeated = applied.iter().all(|(name, input)| live.get(name) == Some(input));
-        if is_repeated || self.has_pending_write() || !self.knows_origins(applied) {
+        let has_unknown_failure = self.pending.sent == Some(Outline::default());
+        if is_repeated || has_unknown_failure || self.creation() != Creation::Complete {
             return Cow::Borrowed(applied);
         }
 
@@ -109,18 +105,17 @@ impl StoredState {
         let mut drifted = self.drifted(live);
         for (name, input) in applied {
             let property = PropertyPath::new().join(name.as_str());
-            if tentative_form.contains_key(name) || unapplied.iter().any(|path| property.contains(path)) {
+            let is_unapplied = unapplied.iter().any(|path| property.contains(path));
+            if tentative_form.contains_key(name) || is_unapplied || self.may_still_change(name) {
                 drifted.insert(name.clone(), input.clone());
             }
         }
         Cow::Owned(drifted)
     }
 
-    /// A state omits the record of origins if AWS has filled in nothing, and then has no unwritten value either.
-    fn knows_origins(&self, inputs: &Map) -> bool {
-        let reads = (&self.outputs, &self.outputs);
-        self.unwritten != Origins::Foreign
-            || Origins::Foreign.follow(self.object(), reads, inputs, Cause::Unknown) == Origins::Filled
+    /// Whether someone is known to have set a value in this top-level property.
+    pub(crate) fn has_foreign_value(&self, name: &str) -> bool {
+        matches!(self.unwritten.part(name), Origins::Parts(_))
     }
 
     /// AWS's form of the inputs. `live` matters only while the create is not complete.
@@ -199,6 +194,10 @@ impl StoredState {
             masks::fill(inputs, &mut live, self.object());
             self.ownership.mark_foreign(self.resource_type, inputs, &mut live);
         }
+        self.with_secret_marks(live)
+    }
+
+    pub(crate) fn with_secret_marks(&self, mut live: Map) -> Map {
         secrets::mark(&self.outputs, &mut live, self.object());
         credentials::mark(self.resource_type.cfn_type(), &mut live);
         if let Some(sent) = &self.pending.sent {

@@ -13,7 +13,9 @@ pub mod checkpoint;
 mod evidence;
 mod extended;
 pub(crate) mod first_program;
+pub(crate) mod listed;
 pub(crate) mod logged;
+mod originals;
 mod suppressed_edits;
 #[cfg(test)]
 mod tests;
@@ -33,8 +35,8 @@ use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists;
 use crate::state_keys::{
-    CREATED, DEFAULT_TAGS, EXPECTED, FOREIGN, IGNORED, IMPORTED, INPUTS, LAST_WRITE, PENDING, SHARED, UNCLAIMED,
-    UNSENT, WRITTEN,
+    CREATED, DEFAULT_TAGS, EXPECTED, FOREIGN, IGNORED, IMPORTED, INPUTS, LAST_WRITE, ORIGINALS, PENDING, SHARED,
+    UNCLAIMED, UNSENT, WRITTEN,
 };
 
 pub(crate) use ambiguous::{Ambiguous, Earlier};
@@ -47,6 +49,7 @@ const CREATE: &str = "create";
 const GENERATED: &str = "generated";
 const MISSING: &str = "missing";
 const REQUEST: &str = "request";
+const RUNNING: &str = "running";
 const SENT: &str = "sent";
 
 /// A value of [`CREATE`]. Releases that do not know it take it for `failed`.
@@ -73,8 +76,10 @@ pub(crate) struct StoredState {
     /// The origins of the values in `outputs` that `inputs` lacks.
     unwritten: Origins,
     pending: Pending,
-    /// Write-only values in AWS may differ from `inputs`, which no read can show.
-    unsent: bool,
+    /// The top-level inputs whose write-only values in AWS may differ, which no read can show. Empty means all.
+    unsent: Option<BTreeSet<String>>,
+    /// See [`originals`].
+    originals: Map,
     /// Unix milliseconds. Of two states with one identifier, the later create owns the resource.
     created_at: Option<f64>,
     /// The keys of the immutable tags that came from `defaultTags`. `None` if the create did not record them.
@@ -106,7 +111,9 @@ struct Pending {
     is_irreparable: bool,
     /// The token of a request that may still be running: the create if that is open, otherwise an update.
     request: Option<String>,
-    /// The paths in the top-level inputs that a failed or unfinished update, or an earlier run's create, has touched.
+    /// An update may have taken effect after the stored read, and has no token.
+    is_running: bool,
+    /// The paths that failed or unfinished updates have changed, or that an earlier run's create has set.
     sent: Option<Outline>,
 }
 
@@ -134,6 +141,7 @@ impl StoredState {
 
         let default_tags = outputs.remove(DEFAULT_TAGS).as_ref().and_then(strings);
         let unapplied = outputs.remove(IGNORED).as_ref().and_then(strings).into_iter().flatten().collect();
+        let originals = into_map(outputs.remove(ORIGINALS).map(Value::into_unsecret)).unwrap_or_default();
         let is_written = is_set(outputs.remove(WRITTEN));
         let ownership = outputs.remove(SHARED).as_ref().map(Ownership::parse).unwrap_or_default();
         let unwritten = outputs.remove(FOREIGN).map_or(Origins::Foreign, |stored| Origins::parse(stored.unsecret()));
@@ -164,7 +172,12 @@ impl StoredState {
             is_written,
             unwritten,
             pending: pending.as_ref().map(Pending::parse).unwrap_or_default(),
-            unsent: is_set(unsent),
+            unsent: unsent
+                .as_ref()
+                .and_then(strings)
+                .filter(|names| !names.is_empty())
+                .or_else(|| is_set(unsent).then(BTreeSet::new)),
+            originals,
             created_at: created.as_ref().and_then(Value::as_number),
             default_tags,
             ownership,
@@ -185,6 +198,7 @@ impl StoredState {
             unwritten,
             pending,
             unsent,
+            originals,
             created_at,
             default_tags,
             ownership,
@@ -204,7 +218,13 @@ impl StoredState {
         let reserved = [
             (IMPORTED, flag(is_imported && !resource_type.write_only().is_empty())),
             (UNCLAIMED, flag(origin == Origin::Import)),
-            (UNSENT, flag(unsent)),
+            (
+                UNSENT,
+                unsent.map(
+                    |names| if names.is_empty() { true.into() } else { names.into_iter().map(Value::from).collect() },
+                ),
+            ),
+            (ORIGINALS, (!originals.is_empty()).then(|| Value::secret(Value::Object(originals)))),
             (LAST_WRITE, last_write.map(|record| Value::secret(record.serialize()))),
             (EXPECTED, (!expected.is_empty()).then(|| Value::secret(Value::Object(expected)))),
             (
@@ -228,7 +248,8 @@ impl StoredState {
 
     /// Whether `stored` is settled with exactly these inputs. Most resources are, and this avoids parsing them.
     pub(crate) fn is_current(stored: &Map, news: &Map) -> bool {
-        checkpoint::inputs(stored) == Some(news) && !stored.contains_key(PENDING) && !stored.contains_key(UNSENT)
+        checkpoint::inputs(stored) == Some(news)
+            && [PENDING, UNSENT, ORIGINALS].iter().all(|key| !stored.contains_key(*key))
     }
 
     /// The time of a create that may have overwritten another state's resource, without parsing the rest.
@@ -337,9 +358,19 @@ impl StoredState {
         self.pending.request.as_deref()
     }
 
+    /// Whether a write of ours may have taken effect after the stored read.
+    pub(crate) fn has_unread_write(&self) -> bool {
+        self.creation() != Creation::Complete || self.pending.request.is_some() || self.pending.is_running
+    }
+
+    /// Whether no refresh has changed an immutable input, and no import has supplied one.
+    pub(crate) fn has_written_inputs(&self) -> bool {
+        self.is_written && !self.is_imported()
+    }
+
     /// Whether the stored inputs may be unapplied, so that only an update that compares them all settles the resource.
     pub(crate) fn is_unsettled(&self) -> bool {
-        self.unsent || self.has_pending_write()
+        self.unsent.is_some() || self.has_pending_write()
     }
 
     /// Whether AWS reported the create as successful, but neither the read after it nor a refresh found the resource.
@@ -354,7 +385,7 @@ impl StoredState {
 
     /// Whether the next update must send the write-only values even if nothing else differs.
     pub(crate) fn has_unsent_values(&self) -> bool {
-        self.unsent || matches!(self.creation(), Creation::Open | Creation::Failed)
+        self.unsent.is_some() || matches!(self.creation(), Creation::Open | Creation::Failed)
     }
 
     pub(crate) fn object(&self) -> Object {
@@ -381,6 +412,7 @@ impl Pending {
             is_missing,
             is_irreparable: create == Some(IRREPARABLE),
             request,
+            is_running: is_set(stored.get(RUNNING).cloned()),
             sent: sent.or_else(|| (creation == Creation::Complete).then(Outline::default)),
         }
     }
@@ -398,6 +430,7 @@ impl Pending {
             (GENERATED, flag(self.is_generated)),
             (MISSING, flag(self.is_missing)),
             (REQUEST, self.request.map(Value::from)),
+            (RUNNING, flag(self.is_running)),
             (SENT, self.sent.map(Outline::serialize)),
         ];
         let fields: Map = fields.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect();

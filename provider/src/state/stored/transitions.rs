@@ -4,6 +4,8 @@
 //! is interrupted, they lack the key and `sent` names it. If a later read has the key, it joins the inputs, so
 //! reverting the program removes it. If not, the program's value is still a difference.
 
+use std::collections::BTreeSet;
+
 use value::{Map, PropertyPath};
 
 use super::{Creation, Origin, Pending, StoredState};
@@ -46,7 +48,8 @@ impl StoredState {
             is_written: true,
             unwritten: Origins::Foreign,
             pending: Pending::default(),
-            unsent: false,
+            unsent: None,
+            originals: Map::new(),
             created_at: None,
             default_tags: tags::immutable::default_keys(resource_type, &inputs),
             ownership: Ownership::created(resource_type, &inputs, &live),
@@ -276,8 +279,9 @@ impl StoredState {
         };
         let origin = if self.origin == Origin::Engine { Origin::Program } else { self.origin };
         let pending = Pending { creation, is_irreparable: self.is_irreparable(), sent: masked, ..Pending::default() };
-        let unapplied = Vec::new();
-        let state = Self { origin, last_write: Some(last_write), expected, unapplied, pending, ownership, ..self };
+        let (unapplied, originals) = (Vec::new(), self.originals_after(&refreshed.inputs));
+        let state =
+            Self { origin, last_write: Some(last_write), expected, unapplied, originals, pending, ownership, ..self };
         (state.with_read(std::mem::take(&mut refreshed.inputs), live), refreshed, kept)
     }
 
@@ -352,16 +356,23 @@ impl StoredState {
     pub(crate) fn update_failed(&self, write: Write<'_>, mut after: Map, request: Option<String>) -> Self {
         let Write { old, new, .. } = write;
         let object = self.object();
-        let unsent = self.unsent || self.changes_hidden_value(write);
+        let unsent = match &self.unsent {
+            Some(all) if all.is_empty() => self.unsent.clone(),
+            earlier => {
+                let mut names = self.hidden_changes(write);
+                names.extend(earlier.iter().flatten().cloned());
+                Some(names).filter(|names| !names.is_empty())
+            }
+        };
         let live = &*masks::filled(old, write.live, object);
         let write = Write { live, ..write };
         masks::fill(old, &mut after, object);
 
         let changed = write.changed();
-        let mut touched = old.clone();
-        touched.retain(|name, _| !new.contains_key(name));
-        touched.extend(changed.clone());
-        let sent = Outline::of(&touched, object);
+        let mut sent = Outline::of_edit(old, new, object);
+        if let (Some(earlier), Creation::Complete) = (&self.pending.sent, self.creation()) {
+            sent = sent.union(earlier);
+        }
 
         // The update may have applied values that are secret only in the new inputs.
         secrets::mark(new, &mut after, object);
@@ -388,25 +399,27 @@ impl StoredState {
         state.with_read(inputs, after)
     }
 
-    /// The failed update has also sent `inputs` again, which had already failed in the `earlier` state.
-    pub(crate) fn with_resent(mut self, earlier: &Self, inputs: &Map) -> Self {
-        let resent = earlier.pending.sent.clone().unwrap_or_default().within(inputs);
-        self.pending.sent = Some(self.pending.sent.unwrap_or_default().union(&resent));
+    /// Records whether the stored read may precede the end of the failed update.
+    pub(crate) fn with_unknown_end(mut self, is_unknown: bool) -> Self {
+        self.pending.is_running = is_unknown && self.pending.request.is_none();
         self
     }
 
     /// Whether a refresh could not find out by itself what a failed update has applied.
     pub(crate) fn must_remember(&self, write: Write<'_>) -> bool {
-        self.changes_hidden_value(write)
+        !self.hidden_changes(write).is_empty()
             || write.adds_shared_entries(self.resource_type)
             || Outline::of(&write.changed(), self.object()).exceeds(write.old)
     }
 
-    /// Whether the update changes a write-only or masked value.
-    fn changes_hidden_value(&self, write: Write<'_>) -> bool {
+    /// The top-level inputs in which the update changes a write-only or masked value.
+    fn hidden_changes(&self, write: Write<'_>) -> BTreeSet<String> {
         let object = self.object();
-        write.changed().iter().any(|(name, value)| object.member(name).1.touches(value, Mark::WriteOnly))
-            || masks::filled(write.old, write.live, object) != masks::filled(write.new, write.live, object)
+        let mut changed = write.changed();
+        changed.retain(|name, value| object.member(name).1.touches(value, Mark::WriteOnly));
+        let [before, after] = [write.old, write.new].map(|inputs| masks::filled(inputs, write.live, object));
+        let masked = before.iter().filter(|(name, value)| after.get(*name) != Some(value));
+        changed.into_keys().chain(masked.map(|(name, _)| name.clone())).collect()
     }
 
     fn with_read(self, mut inputs: Map, mut live: Map) -> Self {

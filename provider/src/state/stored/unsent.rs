@@ -17,7 +17,7 @@ impl StoredState {
 
     /// Whether the mark is set, the create is complete, and no request may be running.
     pub(crate) fn awaits_restore(&self) -> bool {
-        self.unsent && self.creation() == Creation::Complete && self.open_request().is_none()
+        self.unsent.is_some() && self.creation() == Creation::Complete && self.open_request().is_none()
     }
 
     /// The paths that a failed update has left in doubt, or `None` if that is true of every input.
@@ -34,13 +34,19 @@ impl StoredState {
         (!masked.is_empty()).then(|| Outline::of(&masked, self.object()))
     }
 
-    pub(crate) fn without_unsent(self) -> Self {
-        Self { unsent: false, ..self }
+    /// Whether a failed write may have changed a value of this top-level input that no read shows.
+    pub(crate) fn is_in_doubt(&self, name: &str) -> bool {
+        self.creation() != Creation::Complete
+            || self.unsent.as_ref().is_some_and(|names| names.is_empty() || names.contains(name))
     }
 
-    /// Keeps the mark after an update that wrote nothing.
-    pub(crate) fn with_unsent(mut self, read: &Map) -> Self {
+    pub(crate) fn without_unsent(&self) -> Self {
+        Self { unsent: None, ..self.clone() }
+    }
+
+    /// Keeps the mark of the `earlier` state after an update that wrote nothing.
+    pub(crate) fn with_unsent(mut self, earlier: &Self, read: &Map) -> Self {
         self.pending.sent = self.masked_inputs(read);
-        Self { unsent: true, ..self }
+        Self { unsent: earlier.unsent.clone(), ..self }
     }
 }

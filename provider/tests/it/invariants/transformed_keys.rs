@@ -27,18 +27,18 @@ fn check(property: &str, ignore_changes: &[&str], stays: bool) {
         live["Entries"][2][property] = 100.into();
         driver.cloud.with(|script| (script.model, script.dictated, script.warnings) = (Some(live), None, Vec::new()));
 
-        driver.try_update(&record, &program(hosts), ignore_changes).unwrap();
+        let result = driver.try_update(&record, &program(hosts), ignore_changes).map(drop);
 
-        let mut expected: Json = hosts.iter().copied().map(entry).collect();
+        let context = format!("{hosts:?}, unordered: {is_set}: {result:?}");
         if stays {
+            let mut expected: Json = hosts.iter().copied().map(entry).collect();
             expected[hosts.iter().position(|host| *host == "alpha").unwrap()][property] = 100.into();
+            assert_eq!(driver.cloud.model()["Entries"], expected, "{context}");
+        } else {
+            let error = result.unwrap_err().to_string();
+            let named: Vec<_> = error.lines().map(str::trim).filter(|line| line.starts_with("entries[")).collect();
+            assert_eq!(named, [format!("entries[2].{} is 100 in AWS", property.to_lowercase())], "{context}");
         }
-        let warnings = driver.cloud.with(|script| script.warnings.concat());
-        let context = format!("{hosts:?}, unordered: {is_set}: {warnings}");
-        assert_eq!(driver.cloud.model()["Entries"], expected, "{context}");
-        let named: Vec<_> = warnings.lines().map(str::trim).filter(|line| line.starts_with("entries[")).collect();
-        let lost = (!stays).then(|| format!("entries[2].{} was 100 in AWS", property.to_lowercase()));
-        assert_eq!(named, Vec::from_iter(lost), "{context}");
     }
 }
 

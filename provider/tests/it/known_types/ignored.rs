@@ -130,7 +130,7 @@ async fn a_value_that_the_engine_copies_to_another_entry_is_not_sent() {
 }
 
 #[tokio::test]
-async fn a_renamed_entry_stops_the_update_only_until_a_read_has_its_value() {
+async fn a_renamed_entry_stops_the_update_until_a_refresh_has_its_value() {
     for list in [INDEXES, WEIGHTS] {
         let program = (list.program)(&[("a", 1), ("c", 5)]);
         let mut deployment = list.deployed(&[("a", 1), ("b", 5)], &[("a", 9), ("b", 5)]).await;
@@ -148,12 +148,9 @@ async fn a_renamed_entry_stops_the_update_only_until_a_read_has_its_value() {
         let mut deployment = list.deployed(&[("a", 1), ("b", 5)], &[("a", 1), ("b", 400)]).await;
         let tags = json!({"tags": [{"key": "k", "value": "v"}]});
         deployment.update(&with(&(list.program)(&[("a", 1), ("b", 5)]), &tags)).await.unwrap();
+        assert!(deployment.stopped(&with(&program, &tags)).await.contains("an ignored value in"), "{}", list.token);
+        deployment.refresh().await;
         deployment.update(&with(&program, &tags)).await.unwrap();
-        assert!(
-            deployment.take_warnings().contains("does not keep its values that `ignoreChanges` lists"),
-            "{}",
-            list.token
-        );
     }
 }
 

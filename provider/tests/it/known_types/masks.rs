@@ -142,7 +142,7 @@ async fn a_failed_rotation_is_undone_by_the_earlier_program() {
 }
 
 #[tokio::test]
-async fn an_import_records_no_mask_and_the_preview_asks_for_the_value() {
+async fn an_import_records_no_mask_and_an_update_asks_for_the_value() {
     for (case, path, edit) in [
         (stack(), "parameters.Password", json!({"parameters": {"Size": "2"}})),
         (pipeline(), "stages[0].actions[0].configuration.OAuthToken", json!({"roleArn": "2"})),
@@ -158,8 +158,7 @@ async fn an_import_records_no_mask_and_the_preview_asks_for_the_value() {
         deployment.refresh().await;
         assert_eq!(deployment.plan(&imported), NOTHING);
         let program = with(&imported, &edit);
-        assert!(deployment.preview(&program).await.contains(&format!("overwrite {path} with a placeholder")), "{path}");
-        assert_eq!(deployment.update(&program).await.unwrap().pointer(case.pointer).unwrap(), "****");
+        assert!(deployment.stopped(&program).await.contains(&format!("overwrite {path} with a placeholder")), "{path}");
         assert_eq!(deployment.preview(&(case.program)(secret("one"), "3")).await, "");
     }
 }
@@ -170,7 +169,7 @@ async fn a_mask_that_an_earlier_import_printed_is_named() {
     let case = stack();
     let mut deployment = Deployment::imported(case.token, &case.live).await;
     deployment.store_inputs((case.program)("****".into(), "1"));
-    assert!(deployment.preview(&(case.program)("****".into(), "2")).await.contains("overwrite parameters.Password"));
+    assert!(deployment.preview(&(case.program)("****".into(), "2")).await.contains("**** in parameters.Password"));
 }
 
 #[tokio::test]

@@ -157,7 +157,9 @@ async fn edit_without_a_change_in_the_read_accepts_nothing_in_our_state_or_in_an
     ] {
         let mut deployment = list.deploy(history, "a=1", "x=0 y=0 a=1").await;
         deployment.cloud.set(list.model(live));
-        list.update(&mut deployment, "a=1 y=0", live).await;
+        deployment.aws().dictated = Some(list.model(live));
+        let result = deployment.update(&list.program("a=1 y=0")).await;
+        assert_eq!(result.is_err(), live.starts_with("x=5"), "{list:?} {history:?}");
         assert_ne!(list.drift(&mut deployment, "a=1 y=0", live).await, 0, "{list:?} {history:?}");
     }
 }

@@ -59,7 +59,12 @@ async fn a_feature_goes_only_while_it_is_unwritten_and_disabled() {
             let mut deployment = Deployment::new(history, DETECTOR, &program, &live).await;
             let edited = with(&program, &json!({"findingPublishingFrequency": "ONE_HOUR"}));
             let model = deployment.update(&edited).await.unwrap();
-            assert_eq!(model["Features"], features("ENABLED", sent), "{history:?} {program}");
+            let mut expected = features("ENABLED", sent);
+            // AWS rejects its successor beside a feature that the program lists.
+            if program["features"][0]["name"] == "EKS_RUNTIME_MONITORING" {
+                expected.as_array_mut().unwrap().pop();
+            }
+            assert_eq!(model["Features"], expected, "{history:?} {program}");
         }
     }
 }

@@ -159,13 +159,14 @@ fn ttl_attribute_cannot_change_while_ttl_stays_enabled() {
 }
 
 #[tokio::test]
-async fn major_version_ends_the_downgrade_that_a_refresh_plans_after_an_upgrade() {
+async fn major_version_ends_the_downgrade_that_an_earlier_refresh_has_stored() {
     let program = |version: &str| json!({"engineVersion": version});
     for token in ["rds:DbInstance", "rds:DbCluster"] {
         let live = json!({"EngineVersion": "16.3"});
         let mut database = Deployment::new(History::Created, token, &program("16.3"), &live).await;
         database.set("/EngineVersion", json!("16.8"));
         database.refresh().await;
+        database.store_inputs(program("16.8"));
 
         assert_eq!(database.plan(&program("16.3")), ["Update engineVersion"], "{token}");
         assert_eq!(database.plan(&program("16")), NOTHING, "{token}");

@@ -60,12 +60,14 @@ async fn swap_is_drift_and_its_repair_sends_one_alternative() {
 }
 
 #[tokio::test]
-async fn update_without_a_refresh_restores_only_the_alternatives_that_it_sends() {
+async fn update_without_a_refresh_restores_no_alternative() {
     let model = acl("Block", "Block", 100);
     let mut deployment = Deployment::new(History::Created, ACL, &program_of(ACL, &model), &model).await;
     deployment.cloud.set(acl("Allow", "Count", 100));
 
     let program = program_of(ACL, &acl("Block", "Block", 200));
+    assert!(deployment.stopped(&program).await.contains("rules[0].action.block (name \"bots\") was removed"));
+    deployment.cloud.set(acl("Allow", "Block", 100));
     assert_eq!(deployment.update(&program).await.unwrap(), acl("Allow", "Block", 200));
 
     deployment.refresh().await;

@@ -224,14 +224,14 @@ async fn a_program_can_repeat_a_change_made_by_hand() {
 }
 
 #[tokio::test]
-async fn an_edited_entry_with_an_optional_identifier_is_overwritten() {
+async fn an_edited_entry_with_an_optional_identifier_is_no_new_entry() {
     let entry = |cidr: &str| json!({"cidr": cidr, "description": "own"});
     let live = |cidr: &str| json!({"Cidr": cidr, "Description": "own"});
     let (old, read) = (json!({"entries": [entry("a")]}), json!({"Entries": [live("a")]}));
     let mut deployment = Deployment::new(History::Created, "ec2:PrefixList", &old, &read).await;
     deployment.set("/Entries/0/Description", "edited".into());
-    let model = deployment.update(&json!({"entries": [entry("a"), entry("b")]})).await.unwrap();
-    assert_eq!(model, json!({"Entries": [live("a"), live("b")]}));
+    let error = deployment.stopped(&json!({"entries": [entry("a"), entry("b")]})).await;
+    assert!(error.contains("entries[0].description (cidr \"a\") is \"edited\""), "{error}");
 }
 
 #[tokio::test]
@@ -287,19 +287,6 @@ async fn the_preview_names_the_entries_that_first_setting_a_list_removes() {
         assert_eq!(deployment.preview(&program).await.contains("in replicaRegions: \"us-east-1\""), is_named);
         assert_eq!(deployment.update(&program).await.unwrap(), json!({"ReplicaRegions": [{"Region": "eu-west-1"}]}));
     }
-}
-
-#[tokio::test]
-async fn a_policy_document_is_overwritten() {
-    let statement = |action: &str| json!({"Effect": "Allow", "Action": action});
-    let program = |action| json!({"assumeRolePolicyDocument": {"Statement": [statement(action)]}});
-    let live = json!({"AssumeRolePolicyDocument": {"Statement": [statement("a")]}});
-    let mut deployment = Deployment::new(History::Created, "iam:Role", &program("a"), &live).await;
-    add(&deployment, "/AssumeRolePolicyDocument/Statement", statement("*"));
-    assert_eq!(
-        deployment.update(&program("b")).await.unwrap()["AssumeRolePolicyDocument"]["Statement"],
-        json!([statement("b")])
-    );
 }
 
 #[tokio::test]

@@ -23,6 +23,7 @@ mod proofs;
 mod refused_deletes;
 mod regions;
 mod rejected_entries;
+mod shared_items;
 mod spellings;
 mod take_back_table;
 mod wanted_again;

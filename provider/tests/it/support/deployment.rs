@@ -188,6 +188,15 @@ impl Deployment {
         Ok(model)
     }
 
+    /// The error of an update that stops before any write.
+    pub async fn stopped(&mut self, program: &Json) -> String {
+        let writes = self.cloud.patches().len();
+        match self.update(program).await {
+            Err(Failure::Refused { message, .. }) if self.cloud.patches().len() == writes => message,
+            other => panic!("expected a stop, found {other:?}"),
+        }
+    }
+
     pub async fn refresh(&mut self) -> &Self {
         self.record.read(&self.cloud).await.unwrap();
         self

@@ -265,3 +265,57 @@ fn separate_policy_fails_the_drift_job_until_one_refresh_unless_the_list_is_igno
     let (_cloud, sandbox) = deploy(&role("ignoreChanges: [policies]", ""));
     assert!(job_passes(&sandbox, &[]));
 }
+
+#[test]
+fn a_policy_that_moves_inline_stays() {
+    let (cloud, sandbox) = deploy(&role("", ""));
+    let inline =
+        role("", "").replace(LOGS, &format!("{LOGS}, {}", LOGS.replace("logs", "data").replace("data:", "s3:")));
+    let (inline, _) = inline.split_once("  data:\n").unwrap();
+    sandbox.write_program(&format!("name: lists\nruntime: yaml\nresources:\n{inline}")).unwrap();
+    assert!(sandbox.up().unwrap().all().contains("lists the same item inline"));
+    assert_eq!(actions(&cloud), json!(["logs:Get*", "s3:Get*"]));
+    assert_settled(&cloud, &sandbox);
+}
+
+#[test]
+fn one_preview_asks_about_every_role_and_one_run_applies_the_answers() {
+    const COUNT: usize = 30;
+    let roles = |policies: &dyn Fn(usize) -> String| {
+        let role = |at| {
+            let properties =
+                format!("roleName: r{at}, assumeRolePolicyDocument: {{Statement: []}}, policies: [{}]", policies(at));
+            format!("  r{at}: {{type: 'aws-native:iam:Role', properties: {{{properties}}}}}\n")
+        };
+        String::from_iter((0..COUNT).map(role))
+    };
+    let (cloud, sandbox) = deploy(&roles(&|_| format!("{LOGS}, {}", LOGS.replace("logs", "copied"))));
+
+    // The Go provider's state does not say who listed an item.
+    let mut state = sandbox.export().unwrap();
+    for resource in state["deployment"]["resources"].as_array_mut().unwrap() {
+        resource["outputs"].as_object_mut().map(|outputs| outputs.remove("__shared"));
+    }
+    let file = sandbox.program().with_file_name("state.json");
+    std::fs::write(&file, state.to_string()).unwrap();
+    sandbox.succeed(&["stack", "import", "--file", file.to_str().unwrap()]).unwrap();
+
+    let program = roles(&|at| if at == 0 { String::new() } else { LOGS.to_owned() });
+    sandbox.write_program(&format!("name: lists\nruntime: yaml\nresources:\n{program}")).unwrap();
+    let preview = sandbox.run(&["preview"]).unwrap();
+    assert!(!preview.ok, "{}", preview.all());
+    let printed = preview.all();
+    let keys = printed.split([' ', '\'']).filter(|word| word.starts_with("aws-native:unlistedItems."));
+    let keys = std::collections::BTreeSet::from_iter(keys);
+    assert_eq!(keys.len(), COUNT + 1, "{printed}");
+    for key in keys {
+        let answer = if key.contains("-copied-") { "keep" } else { "remove" };
+        sandbox.succeed(&["config", "set", "--path", key, answer]).unwrap();
+    }
+
+    sandbox.up().unwrap();
+    let expected = [vec!["copied:Get*"; COUNT], vec!["logs:Get*"; COUNT - 1]].concat();
+    assert_eq!(actions(&cloud), json!(expected));
+    sandbox.succeed(&["config", "rm", "aws-native:unlistedItems"]).unwrap();
+    assert_settled(&cloud, &sandbox);
+}

@@ -12,13 +12,14 @@ use tokio::sync::OnceCell;
 use tokio::time::{Instant, timeout};
 
 use super::ownership::{Provenance, ReportedResource};
-use crate::aws::cloud_control::api::Api;
+use crate::aws::cloud_control::api::{Api, RequestError};
+use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::client::{BEST_EFFORT_TIMEOUT, Client};
 use crate::aws::cloud_control::error::{CloudError, CloudErrorKind};
 use crate::aws::cloud_control::{CloudControl as _, Operation};
 use crate::aws::identity::Session;
 use crate::aws::partition::Partition;
-use crate::aws::rate_limit;
+use crate::aws::{denial, rate_limit};
 use crate::model::{existence, writes};
 
 /// The result of reading, before the create, the identifier that the desired state specifies.
@@ -154,7 +155,7 @@ impl<A: Api> Client<A> {
     /// # Errors
     ///
     /// In a deployment or with rollbacks: the resource exists, this run has not deleted it, and the handler would
-    /// overwrite it. For other types AWS decides: a read can be stale, and some types return a model for a resource
+    /// overwrite it; or AWS denies that read. For other types AWS decides: a read can be stale, and some types return a model for a resource
     /// that was never created.
     pub(super) async fn check_name(
         &self,
@@ -173,7 +174,7 @@ impl<A: Api> Client<A> {
 
         for repeats in 0.. {
             let _ = self.interruptible(deadline, self.rate_limiter.acquire(rate_limit::READ)).await;
-            match self.interruptible(deadline, self.read_once(operation, &identifier)).await {
+            match self.interruptible(deadline, self.read_once_or_error(operation, &identifier)).await {
                 Ok(Ok(None)) => return Ok(self.names.record(type_name, NameCheck::Free(identifier))),
                 Ok(Ok(Some(_))) if !must_be_free => {
                     return Ok(self.names.record(type_name, NameCheck::Taken(identifier)));
@@ -181,13 +182,22 @@ impl<A: Api> Client<A> {
                 // The read may be stale and show a resource that was just deleted.
                 Ok(Ok(Some(_))) if self.may_read_again(repeats).await => {}
                 Ok(Ok(Some(_))) => break,
-                Ok(Err(())) if must_be_free => {
+                Ok(Err(Some(denied))) if must_be_free && is_denial(&denied) => {
+                    let context = self.context(operation, "CREATE", Some(&identifier));
+                    let text = format!(
+                        "nothing was created, because it would overwrite an existing {identifier}, and the read that \
+                         looks for one was denied: {}",
+                        denied.message
+                    );
+                    return Err(context.other(CloudErrorKind::Service { code: "AccessDenied".to_owned() }, text));
+                }
+                Ok(Err(_)) if must_be_free => {
                     let warning =
                         format!("could not check whether {identifier} exists; if it does, the create overwrites it");
                     self.warn(operation.urn, &warning).await;
                     return Ok(NameCheck::Unknown);
                 }
-                Ok(Err(())) | Err(_) => return Ok(NameCheck::Unknown),
+                Ok(Err(_)) | Err(_) => return Ok(NameCheck::Unknown),
             }
         }
 
@@ -197,6 +207,13 @@ impl<A: Api> Client<A> {
         error.existing = Some(identifier.into());
         Err(error)
     }
+}
+
+/// A denial does not pass, and later runs need the same permission.
+fn is_denial(error: &RequestError) -> bool {
+    error
+        .code()
+        .is_some_and(|code| ErrorClass::of(code) == ErrorClass::AccessDenied || denial::is_reported(&error.message))
 }
 
 /// The primary identifier, if the desired state has all of its parts.

@@ -1,6 +1,6 @@
 //! Facts about a whole run. Unlike claims, they reach each of its processes, whatever its credentials.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -18,6 +18,8 @@ pub(crate) enum Fact {
     Consents(String),
     /// A refresh has read the record with this digest, so the state has it.
     Refreshed(String),
+    /// The program's shared list with this digest has the items with these.
+    Lists(String, Vec<String>),
     /// The run is a preview in which a replacement depends on unknown values.
     Speculates,
 }
@@ -25,6 +27,10 @@ pub(crate) enum Fact {
 impl Fact {
     pub(crate) fn declares(urn: &str) -> Self {
         Self::Declares(digest(&[urn]))
+    }
+
+    pub(crate) fn lists<'a>(list: &Key, items: impl Iterator<Item = &'a str>) -> Self {
+        Self::Lists(list.0.clone(), items.map(|item| digest(&[item])).collect())
     }
 
     /// `created_at` distinguishes the records that have had one identifier.
@@ -37,6 +43,7 @@ impl Fact {
 pub(super) struct Facts {
     known: HashSet<Fact>,
     stack: Option<String>,
+    lists: HashMap<String, Vec<String>>,
     pub(super) shared: Option<Shared>,
 }
 
@@ -67,6 +74,13 @@ impl Facts {
         self.stack.clone()
     }
 
+    pub(super) fn lists(&mut self, list: &Key, item: &str) -> bool {
+        if !self.lists.contains_key(&list.0) {
+            self.receive();
+        }
+        self.lists.get(&list.0).is_some_and(|items| items.contains(&digest(&[item])))
+    }
+
     fn receive(&mut self) {
         for fact in self.shared.as_mut().map(Shared::receive).unwrap_or_default() {
             self.add(fact);
@@ -77,6 +91,9 @@ impl Facts {
         if let Fact::Deploys(stack) = &fact {
             self.stack.get_or_insert_with(|| stack.clone());
         }
-        self.known.insert(fact);
+        match fact {
+            Fact::Lists(list, items) => _ = self.lists.insert(list, items),
+            other => _ = self.known.insert(other),
+        }
     }
 }

@@ -165,6 +165,11 @@ impl Claims {
         self.run().facts.holds(fact)
     }
 
+    /// Whether a [`Fact::Lists`] has this item.
+    pub(crate) fn lists(&self, list: &Key, item: &str) -> bool {
+        self.run().facts.lists(list, item)
+    }
+
     /// The stack of [`Fact::Deploys`]. It is `None` in a destroy.
     pub(crate) fn deployed_stack(&self) -> Option<String> {
         self.run().facts.deployed_stack()

@@ -1,7 +1,9 @@
 //! Follows each entry of a list through the versions that an audit compares.
 //!
-//! A wrong pair here moves no value, but it is not harmless: it can add or omit a line of a warning, and it can make a
-//! dropped value look changed, which stops the update.
+//! A wrong pair here moves no value, but it is not harmless: it can hide a change, or make a value look changed, which
+//! stops the update.
+
+use std::cell::LazyCell;
 
 use value::Value;
 
@@ -11,7 +13,9 @@ use crate::compare::encodings::has_encoded_property;
 use crate::compare::input_context::InputPath;
 use crate::compare::pairing::three_way::Pairing;
 use crate::compare::pairing::{By, Pairs, has_another_key};
+use crate::compare::satisfies;
 use crate::model::place::Place;
+use crate::model::tags;
 
 /// The indexes of one entry in the versions that have it.
 pub(super) type Indexes = Versions<Option<usize>>;
@@ -39,6 +43,7 @@ pub(super) fn entry_versions(
     };
     let read = |live, stored: Option<usize>| indexes(live, stored, stored.and_then(|at| old_to_stored.first_index(at)));
 
+    let old_to_live = LazyCell::new(|| pair(old, live));
     let kept = Pairs::of(live, patched, element, By::Equality);
     let stays = |at: usize| {
         live[at].any(&has_encoded_property) && patched.get(at).is_some_and(|sent| loses_only_encodings(&live[at], sent))
@@ -51,6 +56,18 @@ pub(super) fn entry_versions(
     };
     let changed = (0..live.len()).filter(|at| kept.second_of(*at).is_none() && !stays(*at)).map(|at| {
         let mut found = read(Some(at), stored_to_live.first_index(at));
+        if found.stored.is_none() {
+            // The stored read may have been too early for our own write. Any other new entry is someone's, even if it
+            // resembles one that the program adds. The plan does show the key of a tag.
+            let is_in = |inputs: &[Value], index: usize| satisfies(&inputs[index], &live[at], element);
+            let written = old_to_live.first_index(at).filter(|index| is_in(old, *index));
+            let is_added = found.new.is_some_and(|index| is_in(new, index) || tags::key(&live[at]).is_some());
+            if written.is_some() {
+                found = indexes(Some(at), None, written);
+            } else if !is_added {
+                (found.new, found.patched) = (None, None);
+            }
+        }
         if found.old.or(found.new).is_none() && is_trimmed(at) {
             found.patched = Some(at);
         }
@@ -60,7 +77,12 @@ pub(super) fn entry_versions(
         (0..stored.len()).filter(|at| stored_to_live.second_of(*at).is_none()).map(|at| (at, read(None, Some(at))));
     let is_long_gone = |at: &usize| old_to_stored.second_of(*at).or(old_to_drifted.second_of(*at)).is_none();
     let removed_earlier = (0..old.len()).filter(is_long_gone).map(|at| (at, indexes(None, None, Some(at))));
-    changed.chain(removed).chain(removed_earlier).collect()
+    // The program's entry may be one that AWS has, if no read tells it from the removed one.
+    let is_restored = |(_, at): &(usize, Indexes)| {
+        let partner = at.new.and_then(|index| Some((&new[index], pairing.new_to_live.second_of(index)?)));
+        !partner.is_some_and(|(input, live)| satisfies(input, live, element))
+    };
+    changed.chain(removed.chain(removed_earlier).filter(is_restored)).collect()
 }
 
 /// Whether `sent` is `live` without some properties of its objects.

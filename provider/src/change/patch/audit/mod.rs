@@ -1,26 +1,27 @@
 //! Checks what a finished patch does to the changes that others have made in lists.
 //!
-//! A changed list is sent whole, although the plan shows only the edit. For example, someone raises one lifecycle rule
-//! from 30 to 3650 days, and the program appends another rule. The first returns to 30, and the run must say so.
+//! A changed list or document is sent whole, although the plan shows only the edit. For example, someone raises one
+//! lifecycle rule from 30 to 3650 days, and the program appends another rule. That must not return the first to 30.
 //!
-//! | a live value in a list | result |
+//! | a live value in a list or a document | result |
 //! |---|---|
-//! | has drifted or changed since the stored read, and the patch resets or drops it without an edit of it | a warning |
+//! | has drifted or changed since the stored read, and the patch resets or drops it without an edit of it | a stop |
+//! | was set by someone before the stored read, and the patch drops it | a line in the plan |
+//! | is another alternative than the program's, even outside a list, and the patch drops it | the same two results |
 //! | is dropped from an unchanged list, because a write-only value excludes it | a stop |
 //! | is someone else's, and is dropped because the edit leaves its entry unclear | a stop |
 //! | may be someone else's, and is dropped because the pairing was cut short | a stop |
 //! | has changed, and `ignoreChanges` keeps it beside a write-only secret | a stop |
-//! | is omitted because no read tells its entry from another | a warning, or a stop under `ignoreChanges` |
+//! | is omitted because no read tells its entry from another | a warning, or a stop if it has changed or is ignored |
 //! | is dropped, but only repeats or encodes a value beside it that stays | nothing |
 //!
 //! This looks only at the patched model, so it covers every pass of the merge.
 //!
-//! Three losses get no warning. A dropped value that the program omits has none unless it has changed since the stored
-//! read. After an import or a switch, an unrelated update can store a change to one of the program's values, which a
-//! later edit of the list then resets. And after a failed update, a change in the properties that it sent may as well
-//! be that update taking effect late.
+//! A value of unknown origin stops nothing, because most are AWS's defaults. Nor does a change in an input that a request
+//! has sent whose end the state does not have, because it may be that request taking effect.
 
 mod copies;
+mod documents;
 mod entries;
 mod report;
 mod values;
@@ -29,25 +30,27 @@ use std::collections::BTreeSet;
 
 use metadata::view::Resource;
 use value::equality::equal_ignoring_secrets;
-use value::{Map, PropertyPath, Value};
+use value::{Map, PropertyPath, Segment, Value};
 
-use super::conflict::{Conflict, ConflictKind, has_write_only_secret};
+use super::conflict::{Conflict, ConflictKind};
 use super::edit::lookalikes::Lookalikes;
+use super::prune::rejected_items;
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::three_way::{ListVersions, Pairing};
 use crate::compare::transforms::EditTransforms;
 use crate::compare::{Comparison, Hidden, is_default, is_equivalent, satisfies};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, items, member, present};
+use crate::model::place::{Object, Place, Shape, items, lookup, member, present};
 use crate::model::resource_type::ResourceType;
-use crate::model::tags;
+use crate::model::updates::{self, EXCLUDED, Target};
+use crate::model::{rejected_entries, tags};
 use crate::state::import::project_value;
 use crate::state::origins::Origins;
-use crate::state::stored::StoredState;
+use crate::state::write_only::has_write_only_secret;
 
+pub(crate) use report::LiveChange;
 pub(super) use report::Reporter;
-pub(crate) use report::{Overwritten, OverwrittenValue};
 
 /// The resource, or one value of it, in each of its versions.
 #[derive(Clone, Copy)]
@@ -64,6 +67,11 @@ pub(super) struct Versions<T> {
 }
 
 impl<T> Versions<T> {
+    fn as_ref(&self) -> Versions<&T> {
+        let Self { old, new, stored, live, patched, drifted } = self;
+        Versions { old, new, stored, live, patched, drifted }
+    }
+
     fn map<U>(self, part: impl FnMut(T) -> U) -> Versions<U> {
         let [old, new, stored, live, patched, drifted] =
             [self.old, self.new, self.stored, self.live, self.patched, self.drifted].map(part);
@@ -72,13 +80,23 @@ impl<T> Versions<T> {
 }
 
 /// A change in AWS that the patch undoes.
-pub(super) struct Loss<'a> {
+pub(super) struct Loss {
     path: PropertyPath,
     place: Place,
     /// `None` if someone had removed the value.
-    live: Option<&'a Value>,
-    /// The innermost list entry on the path.
-    entry: Option<Entry<'a>>,
+    live: Option<Value>,
+    /// The path, place and value of the innermost list entry on the path.
+    entry: Option<(PropertyPath, Place, Value)>,
+}
+
+impl Loss {
+    /// Whether this is an entry that AWS adds and then rejects, so that every update removes it.
+    fn is_rejected_entry(&self, resource: Resource, versions: Versions<&Map>) -> bool {
+        let [Segment::Key(name), at, ..] = self.path.segments() else { return false };
+        let positions = |live| rejected_entries::positions(resource, name, live, versions.new);
+        versions.live.get(name).is_some_and(|live| positions(live).contains(at))
+            || self.live.as_ref().and_then(Value::as_str).is_some_and(|item| rejected_items::has(resource, item))
+    }
 }
 
 #[derive(Clone)]
@@ -93,10 +111,12 @@ pub(super) struct Audit<'a> {
     /// Whether the state knows which values AWS has filled in. That of an import or of the Go provider does not.
     has_origins: bool,
     ignore_changes: &'a IgnoreChanges,
-    pub(super) losses: Vec<Loss<'a>>,
+    pub(super) losses: Vec<Loss>,
     /// The live values of lookalikes, which the patch omits whether or not someone has set them.
-    pub(super) omissions: Vec<Loss<'a>>,
+    pub(super) omissions: Vec<Loss>,
     pub(super) conflicts: Vec<Conflict>,
+    /// The dropped values that someone had set before the stored read.
+    pub(super) foreign: Vec<PropertyPath>,
 }
 
 #[derive(Clone)]
@@ -106,6 +126,7 @@ struct Site<'a> {
     /// With the indexes of the live model.
     path: PropertyPath,
     entry: Option<Entry<'a>>,
+    is_in_document: bool,
     /// Whether the program changes the outermost list on the path. `None` outside lists.
     is_list_changed: Option<bool>,
     /// Whether the plan may show this entry as removed or as an edit of another one, and so not its values.
@@ -118,10 +139,11 @@ struct Site<'a> {
 }
 
 impl<'a> Audit<'a> {
-    /// `origins` are those of the live model.
+    /// `origins` are those of the live model. `may_be_ours` tells the top-level inputs that our own write may have changed
+    /// since the stored read.
     pub(super) fn of(
         resource_type: ResourceType,
-        state: &StoredState,
+        may_be_ours: impl Fn(&str) -> bool,
         versions: Versions<&'a Map>,
         origins: &'a Origins,
         ignore_changes: &'a IgnoreChanges,
@@ -133,13 +155,13 @@ impl<'a> Audit<'a> {
             losses: Vec::new(),
             omissions: Vec::new(),
             conflicts: Vec::new(),
+            foreign: Vec::new(),
         };
         let transforms = EditTransforms::of(resource_type, versions.old, versions.new);
         let root = transforms.root();
         for name in versions.new.keys() {
             let mut versions = versions.map(|members| present(members.get(name)));
-            // A change since the stored read may be the late effect of our own failed write.
-            if state.may_still_change(name) {
+            if may_be_ours(name) {
                 versions.stored = versions.live;
             }
 
@@ -150,6 +172,7 @@ impl<'a> Audit<'a> {
                 origins,
                 path,
                 entry: None,
+                is_in_document: false,
                 is_list_changed: None,
                 is_plan_unclear: false,
                 is_in_lookalike: false,
@@ -157,11 +180,33 @@ impl<'a> Audit<'a> {
             };
             audit.value(Object::of(resource_type).member(name).1, &site, root.key(name));
         }
+        audit.alternatives(versions, origins);
+        audit.losses.retain(|loss| !loss.is_rejected_entry(resource_type.resource, versions));
         audit
     }
 
+    /// Finds the alternatives outside lists that someone has selected, and that an edit of the program's one removes.
+    fn alternatives(&mut self, versions: Versions<&Map>, origins: &Origins) {
+        let targets = updates::targets(&EXCLUDED, self.resource);
+        for (_, Target { path, place, .. }) in targets.filter(|(row, it)| row.on_change && !it.path.contains('*')) {
+            let Versions { old, new, stored, live, patched, .. } = versions.map(|side| lookup(side, &path));
+            if old.or(new).or(patched).is_some() || live.is_none_or(values::is_blank) {
+                continue;
+            }
+            let is_foreign = *path.split('/').fold(origins, Origins::part) == Origins::Foreign;
+            let path = path.split('/').map(Segment::from).collect();
+            // A scalar that only the new read has is more likely a default than a choice.
+            let is_scalar = live.is_some_and(|live| matches!(place.shape(live.unsecret()), Shape::Leaf));
+            if !values::are_same(stored, live, place) && (stored.is_some() || !is_scalar) {
+                self.losses.push(Loss { path, place, live: live.cloned(), entry: None });
+            } else if is_foreign && self.has_origins {
+                self.foreign.push(path);
+            }
+        }
+    }
+
     /// `position` is that of the old and the new input, whose property transforms may rewrite the keys of a list.
-    fn value(&mut self, place: Place, site: &Site<'a>, position: At<'_>) {
+    fn value(&mut self, place: Place, site: &Site<'_>, position: At<'_>) {
         let Versions { old, new, stored, live, patched, drifted } = site.versions.map(|side| side.map(Value::unsecret));
         let is_kept = live.zip(patched).is_some_and(|(live, patched)| equal_ignoring_secrets(live, patched));
         let is_removed_by_plan = old.is_some() && new.is_none() && !site.is_plan_unclear;
@@ -170,9 +215,21 @@ impl<'a> Audit<'a> {
             return;
         }
 
+        if !site.is_in_document && live.is_some_and(|live| documents::is_document(place, live)) {
+            if stored == live && old == drifted {
+                return;
+            }
+            if let Some(opened) = documents::open(site.versions) {
+                let versions = opened.as_ref().map(Option::as_ref);
+                let site = Site { versions, is_in_document: true, disputed: None, ..site.clone() };
+                return self.value(documents::free_form(place), &site, At::live(InputPath::NOWHERE));
+            }
+        }
+
         // A value that goes or returns as a whole is one finding.
+        let is_sent_whole = site.entry.is_some() || site.is_in_document;
         let Some(value) = live.or(stored).or(old) else { return };
-        let has_parts = site.entry.is_none() || (live.is_some() && (patched.is_some() || old.is_some()));
+        let has_parts = !is_sent_whole || (live.is_some() && (patched.is_some() || old.is_some()));
         let is_uniform = [stored, patched].into_iter().flatten().all(|other| other.type_name() == value.type_name());
         match place.shape(value) {
             Shape::Items(element) if has_parts && is_uniform => self.items(place, element, site, position),
@@ -180,12 +237,12 @@ impl<'a> Audit<'a> {
                 self.members(shape, site, position)
             }
             _ if site.is_transform_of_sent(place, position.second) => {}
-            _ if site.entry.is_some() && site.is_overwritten(place) => self.losses.push(site.loss(place)),
+            _ if is_sent_whole && site.is_overwritten(place) => self.losses.push(site.loss(place)),
             _ => {}
         }
     }
 
-    fn members(&mut self, shape: Shape, site: &Site<'a>, position: At<'_>) {
+    fn members(&mut self, shape: Shape, site: &Site<'_>, position: At<'_>) {
         let none = Map::new();
         let objects = site.versions.map(|side| side.and_then(|it| it.unsecret().as_object()).unwrap_or(&none));
         let names: BTreeSet<_> = [objects.live, objects.stored, objects.old].into_iter().flat_map(Map::keys).collect();
@@ -206,7 +263,12 @@ impl<'a> Audit<'a> {
                     {
                         continue;
                     }
+                    if !is_unset && self.has_origins && *below.origins == Origins::Foreign && !objects.new.is_empty() {
+                        self.foreign.push(below.path.clone());
+                    }
                     if site.is_in_lookalike && !is_unset && project_value(live, place).is_some() {
+                        let is_changed = site.versions.stored.is_some() && below.has_changed(place);
+                        self.losses.extend(is_changed.then(|| below.loss(place)));
                         self.omissions.push(below.loss(place));
                         continue;
                     }
@@ -251,7 +313,7 @@ impl<'a> Audit<'a> {
         (*site.origins != Origins::Filled && stands_out).then_some(kind)
     }
 
-    fn items(&mut self, place: Place, element: Place, site: &Site<'a>, position: At<'_>) {
+    fn items(&mut self, place: Place, element: Place, site: &Site<'_>, position: At<'_>) {
         let lists = site.versions.map(items);
         let Versions { old, new, live, .. } = lists;
         let is_list_changed = Some(site.is_list_changed.unwrap_or_else(|| site.is_edited(place)));
@@ -284,6 +346,7 @@ impl<'a> Audit<'a> {
                 origins: site.origins.part(&index.to_string()),
                 entry: Some(Entry { path: path.clone(), place: element, value }),
                 path,
+                is_in_document: site.is_in_document,
                 is_list_changed,
                 is_plan_unclear,
                 is_in_lookalike: site.is_in_lookalike || lookalikes.has(at.old, at.new),
@@ -301,7 +364,7 @@ impl<'a> Audit<'a> {
         }
 
         let (ignored, depth) = (self.ignore_changes.paths(), site.path.segments().len());
-        let is_ignored = |loss: &&Loss<'_>| ignored.iter().any(|path| lookalikes.may_select(path, &loss.path, depth));
+        let is_ignored = |loss: &&Loss| ignored.iter().any(|path| lookalikes.may_select(path, &loss.path, depth));
         if let Some(loss) = self.omissions[earlier_omissions..].iter().find(is_ignored) {
             self.conflicts.push(Conflict { kind: ConflictKind::IgnoredInLookalike, path: loss.path.clone() });
         }
@@ -316,6 +379,7 @@ impl<'a> Site<'a> {
             origins: self.origins.part(name),
             path: self.path.join(name),
             entry: self.entry.clone(),
+            is_in_document: self.is_in_document,
             is_list_changed: self.is_list_changed,
             is_plan_unclear: self.is_plan_unclear,
             is_in_lookalike: self.is_in_lookalike,
@@ -323,8 +387,9 @@ impl<'a> Site<'a> {
         }
     }
 
-    fn loss(&self, place: Place) -> Loss<'a> {
-        Loss { path: self.path.clone(), place, live: self.versions.live, entry: self.entry.clone() }
+    fn loss(&self, place: Place) -> Loss {
+        let entry = self.entry.as_ref().map(|entry| (entry.path.clone(), entry.place, entry.value.clone()));
+        Loss { path: self.path.clone(), place, live: self.versions.live.cloned(), entry }
     }
 
     fn disputed_entry(&self, index: usize) -> Option<Vec<Option<&'a Value>>> {

@@ -7,7 +7,7 @@ use std::collections::HashMap;
 
 use value::{Map, PropertyPath, Segment, Value};
 
-use super::{Entry, Loss};
+use super::Loss;
 use crate::compare::encodings::are_encodings;
 use crate::compare::pairing::identifier_of;
 use crate::diagnostics::redact::Secrets;
@@ -15,15 +15,8 @@ use crate::model::place::{Object, Place, Shape, items};
 use crate::model::resource_type::ResourceType;
 use crate::state::unlisted::{HIDDEN, Labels, is_named_like_a_credential};
 
-/// The changes in AWS that an update undoes. All are named, because the warning may be the only record of them.
-#[derive(Default)]
-pub(crate) struct Overwritten {
-    pub(crate) changes: Vec<OverwrittenValue>,
-    /// The values that it omits because no read tells their entries apart.
-    pub(crate) omitted: Vec<OverwrittenValue>,
-}
-
-pub(crate) struct OverwrittenValue {
+/// A value in AWS that an update would undo.
+pub(crate) struct LiveChange {
     pub(crate) path: String,
     /// The key of its list entry, as in `id "logs"`, because the index may differ between AWS and the program.
     pub(crate) entry: Option<String>,
@@ -49,44 +42,46 @@ struct Peers<'a> {
 type PeersCache<'a> = HashMap<PropertyPath, Peers<'a>>;
 
 impl<'a> Reporter<'a> {
-    pub(in crate::change::patch) fn overwritten(&self, losses: &[Loss<'_>], omissions: &[Loss<'_>]) -> Overwritten {
-        if losses.is_empty() && omissions.is_empty() {
-            return Overwritten::default();
+    pub(in crate::change::patch) fn changes(&self, losses: &[Loss]) -> Vec<LiveChange> {
+        if losses.is_empty() {
+            return Vec::new();
         }
 
         // A value may also repeat a secret of another property.
         let secrets = Secrets::of(self.known.iter().copied());
         let mut cache = PeersCache::new();
-        let mut name = |loss: &Loss<'_>| {
-            let key = loss.entry.as_ref().and_then(|entry| self.key(entry, self.cached_peers(&entry.path, &mut cache)));
+        let name = |loss: &Loss| {
+            let key = loss
+                .entry
+                .as_ref()
+                .and_then(|(path, place, entry)| self.key(entry, *place, self.cached_peers(path, &mut cache)));
             let peers = self.cached_peers(&loss.path, &mut cache);
             let printable = loss.path.segments().iter().take(peers.printable.segments().len());
-            OverwrittenValue {
+            LiveChange {
                 path: printable.cloned().collect::<PropertyPath>().to_string(),
                 entry: key.map(|key| secrets.hide(key)),
-                value: loss.live.map(|live| secrets.hide(self.value(live, loss, peers))),
+                value: loss.live.as_ref().map(|live| secrets.hide(self.value(live, loss, peers))),
             }
         };
-        Overwritten { changes: losses.iter().map(&mut name).collect(), omitted: omissions.iter().map(name).collect() }
+        losses.iter().map(name).collect()
     }
 
     pub(in crate::change::patch) fn printable(&self, path: &PropertyPath) -> PropertyPath {
         self.peers(path).printable
     }
 
-    fn key(&self, entry: &Entry<'_>, Peers { values, is_secret, .. }: &Peers<'_>) -> Option<String> {
-        let key = identifier_of(entry.value, entry.place).unwrap_or(entry.value);
-        let mut members = entry.value.as_object().into_iter().flatten();
+    fn key(&self, entry: &Value, place: Place, Peers { values, is_secret, .. }: &Peers<'_>) -> Option<String> {
+        let key = identifier_of(entry, place).unwrap_or(entry);
+        let mut members = entry.as_object().into_iter().flatten();
         let name = members.find(|(_, member)| std::ptr::eq(*member, key)).map_or("item", |(name, _)| name.as_str());
 
         let has_secret_key = |peer: &&Value| peer.get(name).unwrap_or(peer).contains_secret();
         let is_hidden = *is_secret || is_named_like_a_credential(name) || values.iter().any(has_secret_key);
-        (key.as_str().is_some() && !is_hidden)
-            .then(|| format!("{name} {}", self.describe(key, entry.place, Vec::new())))
+        (key.as_str().is_some() && !is_hidden).then(|| format!("{name} {}", self.describe(key, place, Vec::new())))
     }
 
-    fn value(&self, value: &Value, loss: &Loss<'_>, Peers { values, is_secret, .. }: &Peers<'_>) -> String {
-        let key = loss.entry.as_ref().and_then(|entry| identifier_of(entry.value, entry.place)?.unsecret().as_str());
+    fn value(&self, value: &Value, loss: &Loss, Peers { values, is_secret, .. }: &Peers<'_>) -> String {
+        let key = loss.entry.as_ref().and_then(|(_, place, entry)| identifier_of(entry, *place)?.unsecret().as_str());
         if *is_secret || key.is_some_and(is_named_like_a_credential) {
             HIDDEN.to_owned()
         } else {

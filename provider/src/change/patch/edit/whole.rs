@@ -41,7 +41,9 @@ pub(crate) fn merged(
     at: InputPath<'_>,
 ) -> Result<Option<Json>, ConvertError> {
     let LiveValue { model, live } = actual;
-    if place.marks.covered(Mark::CreateOnly) {
+    let stays_opaque =
+        model.is_object() && [old, Some(new)].iter().all(|it| it.is_some_and(|it| place.is_opaque_document(it)));
+    if place.marks.covered(Mark::CreateOnly) || stays_opaque {
         return Ok(Some(model.clone()));
     }
     let old = old.map(Value::unsecret);

@@ -7,14 +7,11 @@
 //! An ignored value that was removed in AWS stays removed.
 //!
 //! An element without a live partner, such as a renamed index, gets the value that the plan shows. If the ignored value
-//! has changed in AWS since the last read, the update stops. If it changed earlier, the update only warns.
+//! has changed in AWS since the last refresh, the update stops.
 //!
-//! Two cases are not covered:
-//!
-//! - If the paths name the alternatives `action.block` and `action.count` and not their object, the next edit of the
-//!   list restores the program's action.
-//! - An ignored map key in an element, such as one label of a container, can return after it was deleted in AWS. That
-//!   happens if another property is updated before the list is edited, and a refresh before that update avoids it.
+//! One case is not covered: an ignored map key in an element, such as one label of a container, can return after it was
+//! deleted in AWS. That happens if another property is updated before the list is edited, and a refresh before that
+//! update avoids it.
 
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
@@ -23,7 +20,7 @@ use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::three_way::{ListVersions, Pairing};
 use crate::compare::pairing::{By, Fallback, Pairs};
 use crate::compare::transforms::EditTransforms;
-use crate::compare::{hints, is_equal, is_equivalent};
+use crate::compare::{choices, hints, is_equal, is_equivalent};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, items, member, present, unsecret_mut};
@@ -40,10 +37,8 @@ pub(crate) struct Preserved {
     pub(crate) new: Map,
     /// The paths at which `new` differs from the engine's inputs, as far as they are not secret.
     pub(crate) paths: Vec<PreservedPath>,
-    /// The lists in which a live element has no partner, and an ignored value that has changed since the last read.
+    /// The lists in which a live element has no partner, and an ignored value that has changed since the last refresh.
     pub(crate) blocking: Vec<String>,
-    /// Those in which it has changed earlier, and the update overwrites it.
-    pub(crate) overwritten: Vec<String>,
 }
 
 pub(crate) struct PreservedPath {
@@ -100,7 +95,7 @@ impl Preserved {
         let mut new = write.new.clone();
         let transforms = EditTransforms::of(resource_type, write.old, write.new);
         found.members(&mut new, Shape::Declared(Object::of(resource_type)), &patterns, &site, transforms.root());
-        if found.paths.is_empty() && found.blocking.is_empty() && found.overwritten.is_empty() {
+        if found.paths.is_empty() && found.blocking.is_empty() {
             return None;
         }
 
@@ -120,7 +115,21 @@ impl Preserved {
         site: &Site<'_>,
         position: At<'_>,
     ) {
-        let live = site.live.and_then(|live| live.unsecret().as_object()).into_iter().flat_map(Map::keys);
+        let live = site.live.and_then(|live| live.unsecret().as_object());
+        // Someone has selected another alternative in place of an ignored one, such as `count` for `block`.
+        if let (Shape::Declared(object), Some(live), true) = (shape, live, site.is_in_changed_list)
+            && let Some(own) = choices::displaced(members, live, object)
+            && member(site.old, own).is_some_and(|old| old.unsecret().as_object().is_some())
+            && rests(patterns, &own.into()).iter().any(|rest| rest.is_empty())
+        {
+            let selected =
+                live.iter().filter_map(|(name, it)| Some((name.clone(), project_value(it, object.member(name).1)?)));
+            *members = selected.collect();
+            self.paths.push(PreservedPath { path: site.path.clone(), is_copied: false });
+            return;
+        }
+
+        let live = live.into_iter().flat_map(Map::keys);
         let names: Vec<_> = members.keys().chain(live.filter(|name| !members.contains_key(*name))).cloned().collect();
         for name in names {
             let step = Segment::from(name.as_str());
@@ -252,14 +261,11 @@ impl Preserved {
                 };
 
                 let is_as_stored = (0..stored.len()).any(|read| is_version(read) && is_as_in(&reads, read));
-                if !is_as_stored {
+                if !is_as_stored || old_to_live.first_index(at).is_some_and(|index| !is_as_in(&olds, index)) {
                     self.blocking.push(site.path.to_string());
-                } else if old_to_live.first_index(at).is_some_and(|index| !is_as_in(&olds, index)) {
-                    self.overwritten.push(site.path.to_string());
                 }
             }
             self.blocking.dedup();
-            self.overwritten.dedup();
         }
     }
 }

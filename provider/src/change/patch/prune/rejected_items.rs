@@ -16,6 +16,11 @@ fn is_rejected(row: &Row, item: &Json) -> bool {
     item.as_str().is_some_and(|item| row.items.iter().any(|rejected| rejected.eq_ignore_ascii_case(item)))
 }
 
+/// Whether any list of the type has a row with this item.
+pub(crate) fn has(resource: Resource, item: &str) -> bool {
+    lists(resource).any(|(row, _)| is_rejected(row, &item.into()))
+}
+
 /// Keeps those items of the read from stopping the update. AWS adds them again.
 pub(crate) fn exempt(merge: &Merge<'_>, draft: &mut Draft) {
     for (row, pointer) in lists(merge.resource()) {

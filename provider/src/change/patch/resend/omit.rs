@@ -98,6 +98,7 @@ fn verdict(
     // A failed write may have changed the value, unless the handler rejects every change of it. No action is repeated.
     let is_in_doubt = options.resend == Resend::Always
         && !row.one_time
+        && options.state.zip(target.path.split('/').next()).is_none_or(|(state, name)| state.is_in_doubt(name))
         && !updates::rows(&UNCHANGEABLE, resource).any(|row| row.paths.contains(&path));
     let mut related = row.unless_changed.iter().filter_map(|path| updates::resolve(resource, path));
     if row.if_ignored || is_missing || is_in_doubt || related.any(|related| changes(&related, update)) {

@@ -12,7 +12,7 @@ use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
 use crate::change::patch::cfn_member;
-use crate::change::patch::conflict::{Conflict, ConflictKind, has_write_only_secret};
+use crate::change::patch::conflict::{Conflict, ConflictKind};
 use crate::change::patch::edit::{lookalikes, whole};
 use crate::change::patch::live::{Found, LiveValue};
 use crate::change::patch::merge::Merge;
@@ -26,6 +26,7 @@ use crate::model::place::{Place, Shape, items, member, present};
 use crate::state::import::project_value;
 use crate::state::origins::Origins;
 use crate::state::stored::Evidence;
+use crate::state::write_only::has_write_only_secret;
 use crate::state::write_only::is_all_write_only;
 use crate::state::{masks, reads, refresh};
 

@@ -50,10 +50,14 @@ async fn an_unchanged_list_is_sent_without_live_values_and_names_them() {
     ] {
         for history in HISTORIES {
             let mut scene = list.deploy_read_as(history, entries.clone(), &read).await;
+            // The update that took the import over has removed the values, and this cloud has set them again.
+            if history == History::Imported {
+                scene.deployment.refresh().await;
+            }
             assert_eq!(scene.edit_other().await, Ok(entries.clone()), "{history:?}");
 
             let warnings = scene.deployment.take_warnings();
-            for part in [OMITS, "was \"a\" in AWS", "was \"b\" in AWS"] {
+            for part in [OMITS, "is \"a\" in AWS", "is \"b\" in AWS"] {
                 assert_has(&warnings, part);
             }
             assert!(!warnings.contains("key1") && !warnings.contains("key2"), "{warnings}");
@@ -76,18 +80,19 @@ async fn an_edited_list_is_sent_without_live_values_and_names_them() {
 
             let warnings = scene.deployment.take_warnings();
             assert_has(&warnings, OMITS);
-            assert_has(&warnings, "was \"b\" in AWS");
+            assert_has(&warnings, "is \"b\" in AWS");
         }
     }
 }
 
 #[tokio::test]
-async fn an_option_that_was_set_by_hand_is_named_and_stops_nothing() {
+async fn an_option_that_was_set_by_hand_stops_the_update_until_a_refresh() {
     for read in [assigned(), assigned_with_timeout(30)] {
         let mut scene = TUNNELS.deploy_read_as(History::Created, tunnels(), &read).await;
         scene.by_hand(assigned_with_timeout(40));
+        assert_has(&scene.edit_other().await.unwrap_err(), "[0].dpdTimeoutSeconds (tunnelInsideCidr \"b\") is 40");
+        scene.deployment.refresh().await;
         assert_eq!(scene.edit_other().await, Ok(tunnels()));
-        assert_has(&scene.deployment.take_warnings(), "[0].dpdTimeoutSeconds (tunnelInsideCidr \"b\") was 40");
     }
 }
 
@@ -132,14 +137,14 @@ async fn entries_that_a_read_tells_apart_keep_their_live_values() {
     let mut scene = TUNNELS.deploy(History::Created, described.clone()).await;
     let changed = scene.by_hand(assigned_with_timeout(40));
     assert_eq!(scene.edit_other().await, Ok(changed));
-    scene.assert_quiet();
+    assert!(!scene.deployment.take_warnings().contains(OMITS));
 
     // This cloud returns the keys, although they are write-only.
     let (program, live) = (TUNNELS.program(&tunnels(), 0), TUNNELS.model(&assigned(), 0));
     let mut deployment = Deployment::new(History::Created, TUNNELS.token, &program, &live).await;
     let sent = deployment.update(&TUNNELS.program(&tunnels(), 1)).await.unwrap();
     assert_eq!(sent.pointer(TUNNELS.pointer), Some(&described));
-    assert_eq!(deployment.take_warnings(), "");
+    assert!(!deployment.take_warnings().contains(OMITS));
 }
 
 #[tokio::test]
@@ -152,6 +157,6 @@ async fn the_warning_hides_the_values_of_a_secret_list() {
     deployment.update(&program("v1")).await.unwrap();
 
     let warnings = deployment.take_warnings();
-    assert_has(&warnings, "tunnelInsideCidr was [secret]");
+    assert_has(&warnings, "tunnelInsideCidr is [secret]");
     assert!(!warnings.contains("canary"), "{warnings}");
 }

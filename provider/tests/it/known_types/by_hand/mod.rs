@@ -10,6 +10,7 @@ use crate::support::deployment::{Deployment, History, with};
 use crate::support::handler::without;
 
 mod copies;
+mod documents;
 mod lookalikes;
 mod moved_values;
 mod overwritten;

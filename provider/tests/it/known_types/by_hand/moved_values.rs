@@ -12,7 +12,7 @@ async fn a_value_that_has_moved_since_the_write_stays() {
         (
             "rds:DbInstance",
             ("engineVersion", "EngineVersion"),
-            json!(["16.3", "16.6", "16.3", "16.8"]),
+            json!(["16.3", "16.6", "16.3", "16.5"]),
             ("dbInstanceClass", "DBInstanceClass"),
         ),
     ] {

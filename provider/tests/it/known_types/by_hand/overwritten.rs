@@ -1,11 +1,11 @@
-//! The warning of an update that sends a changed list over someone's changes.
+//! An update stops before it sends a changed list or document over someone's changes.
 
 use serde_json::{Value as Json, json};
 
 use super::{Deployment, HISTORIES, History, List, RULES, STRATEGY, assert_has, rule, with};
 
 #[tokio::test]
-async fn an_edited_list_is_sent_whole_and_names_what_it_overwrites() {
+async fn an_edited_list_stops_until_a_refresh_has_shown_the_change() {
     let provider = |name: &str, weight: u32| json!({"CapacityProvider": name, "Weight": weight});
     let based = |weight| json!([with(&provider("FARGATE", weight), &json!({"Base": 4}))]);
     let both = |weight| json!([provider("FARGATE", weight), provider("FARGATE_SPOT", 9)]);
@@ -15,27 +15,35 @@ async fn an_edited_list_is_sent_whole_and_names_what_it_overwrites() {
     let cached = json!([with(&method("/a", 1), &json!({"CachingEnabled": true}))]);
     let (one, two) = (json!([rule("logs", 30)]), json!([rule("logs", 30), rule("tmp", 1)]));
     for (list, old, changed, new, named) in [
-        (RULES, one.clone(), json!([rule("logs", 3650)]), two.clone(), "[0].expirationInDays (id \"logs\") was 3650"),
-        (RULES, one, json!([{"Id": "logs", "Status": "Enabled"}]), two.clone(), "Days (id \"logs\") had been removed"),
-        (RULES, two, json!([rule("tmp", 1)]), json!([rule("logs", 30), rule("tmp", 2)]), "[0] (id \"logs\") had been"),
-        (STRATEGY, json!([provider("FARGATE", 1)]), based(3), both(1), "capacityProviderStrategy[0].base was 4"),
-        (STRATEGY, json!([provider("FARGATE", 1)]), based(1), both(2), "capacityProviderStrategy[0].base was 4"),
+        (RULES, one.clone(), json!([rule("logs", 3650)]), two.clone(), "[0].expirationInDays (id \"logs\") is 3650"),
+        (RULES, one, json!([{"Id": "logs", "Status": "Enabled"}]), two.clone(), "Days (id \"logs\") was removed"),
+        (
+            RULES,
+            two,
+            json!([rule("tmp", 1)]),
+            json!([rule("logs", 30), rule("tmp", 2)]),
+            "[0] (id \"logs\") was removed",
+        ),
+        (STRATEGY, json!([provider("FARGATE", 1)]), based(3), both(1), "capacityProviderStrategy[0].base is 4"),
+        (STRATEGY, json!([provider("FARGATE", 1)]), based(1), both(2), "capacityProviderStrategy[0].base is 4"),
         (
             methods,
             json!([method("/a", 1)]),
             cached,
             json!([method("/a", 2), method("/b", 3)]),
-            "cachingEnabled was true",
+            "cachingEnabled is true",
         ),
     ] {
         for history in HISTORIES {
             let mut scene = list.deploy(history, old.clone()).await;
             scene.by_hand(changed.clone());
-            assert_eq!(scene.edit(new.clone()).await, Ok(new.clone()));
+            assert_has(&scene.edit(new.clone()).await.unwrap_err(), named);
 
-            let warnings = scene.deployment.take_warnings();
-            assert_has(&warnings, named);
-            assert_eq!(warnings.matches("overwrites").count(), 1, "{warnings}");
+            scene.deployment.refresh().await;
+            assert_eq!(
+                scene.edit(new.clone()).await.map(|it| it.as_array().unwrap().len()),
+                Ok(new.as_array().unwrap().len())
+            );
         }
     }
 }
@@ -43,27 +51,30 @@ async fn an_edited_list_is_sent_whole_and_names_what_it_overwrites() {
 #[tokio::test]
 async fn drift_that_an_unrelated_update_has_stored_is_still_named() {
     for (changed, named) in [
-        (json!([rule("logs", 3650), rule("tmp", 1)]), "was 3650"),
-        (json!([rule("tmp", 1)]), "(id \"logs\") had been removed"),
+        (json!([rule("logs", 3650), rule("tmp", 1)]), "is 3650"),
+        (json!([rule("tmp", 1)]), "(id \"logs\") was removed"),
     ] {
-        let mut scene = RULES.deploy(History::Created, json!([rule("logs", 30), rule("tmp", 1)])).await;
-        scene.by_hand(changed);
-        scene.edit_other().await.unwrap();
-        scene.assert_quiet();
+        for history in HISTORIES {
+            let mut scene = RULES.deploy(history, json!([rule("logs", 30), rule("tmp", 1)])).await;
+            scene.by_hand(changed.clone());
+            scene.edit_other().await.unwrap();
+            scene.assert_quiet();
 
-        scene.edit(json!([rule("logs", 30), rule("tmp", 2)])).await.unwrap();
-        assert_has(&scene.deployment.take_warnings(), named);
+            assert_has(&scene.edit(json!([rule("logs", 30), rule("tmp", 2)])).await.unwrap_err(), named);
+            let copied = Json::from_iter(changed.as_array().unwrap().iter().cloned().chain([rule("new", 2)]));
+            assert_eq!(scene.edit(copied.clone()).await, Ok(copied));
+        }
     }
 }
 
 #[tokio::test]
 async fn the_value_of_an_entry_that_is_named_like_a_credential_is_hidden() {
     let list = List { token: "amplify:App", pointer: "/EnvironmentVariables", other: "/Description" };
-    for (name, shown) in [("DB_PASSWORD", "was [secret]"), ("DB_HOST", "was \"real\"")] {
+    for (name, shown) in [("DB_PASSWORD", "is [secret]"), ("DB_HOST", "is \"real\"")] {
         let mut scene = list.deploy(History::Created, json!([{"Name": name, "Value": "unset"}])).await;
         scene.by_hand(json!([{"Name": name, "Value": "real"}]));
-        scene.edit(json!([{"Name": name, "Value": "unset"}, {"Name": "A", "Value": "b"}])).await.unwrap();
-        assert_has(&scene.deployment.take_warnings(), shown);
+        let edit = scene.edit(json!([{"Name": name, "Value": "unset"}, {"Name": "A", "Value": "b"}])).await;
+        assert_has(&edit.unwrap_err(), shown);
     }
 }
 
@@ -86,15 +97,28 @@ async fn a_planned_change_or_a_reordered_read_is_not_named() {
 }
 
 #[tokio::test]
-async fn every_value_is_named_even_if_the_write_fails() {
+async fn every_value_is_named() {
     let rules = |count: u32, days| Json::from_iter((0..count).map(|id| rule(&id.to_string(), days)));
     let mut scene = RULES.deploy(History::Created, rules(120, 30)).await;
     scene.by_hand(rules(120, 3650));
-    scene.deployment.refuse("ServiceInternalError", "failed");
-    scene.deployment.update(&RULES.program(&rules(121, 30), 0)).await.unwrap_err();
+    assert_eq!(scene.edit(rules(121, 30)).await.unwrap_err().matches("is 3650").count(), 120);
+}
 
-    let warnings = scene.deployment.take_warnings();
-    assert_eq!(warnings.matches("was 3650").count(), 120, "{warnings}");
+#[tokio::test]
+async fn the_plan_shows_the_removal_of_a_value_that_a_refresh_has_stored() {
+    let provider = |name: &str, weight: u32| json!({"CapacityProvider": name, "Weight": weight});
+    let mut deployment = Deployment::undeployed(STRATEGY.token);
+    let model = |entries| with(&STRATEGY.model(&entries, 0), &json!({"PlatformVersion": "LATEST"}));
+    let old = json!([provider("FARGATE", 1)]);
+    deployment.create_to(&STRATEGY.program(&old, 0), &model(old.clone())).await;
+    deployment.refresh_to(&model(json!([with(&old[0], &json!({"Base": 4}))]))).await;
+
+    let removal = "Delete capacityProviderStrategy[0].base".to_owned();
+    assert!(!deployment.plan(&STRATEGY.program(&json!([provider("FARGATE", 2)]), 0)).contains(&removal));
+    let new = STRATEGY.program(&json!([provider("FARGATE", 1), provider("FARGATE_SPOT", 9)]), 0);
+    let plan = deployment.plan(&new);
+    let sent = deployment.update(&new).await.unwrap();
+    assert_eq!(plan.contains(&removal), sent["CapacityProviderStrategy"][0].get("Base").is_none(), "{plan:?}");
 }
 
 #[tokio::test]
@@ -110,10 +134,8 @@ async fn a_value_in_the_place_of_a_secret_is_hidden() {
         let live = json!({"Tags": [{"Key": "a", "Value": "hunter22"}, {"Key": "b", "Value": "one"}]});
         let mut deployment = Deployment::new(History::Created, "sqs:Queue", &json!({"tags": tags("one")}), &live).await;
         deployment.set("/Tags/0/Value", json!("rotated"));
-        deployment.update(&json!({"tags": tags("two")})).await.unwrap();
-
-        let warnings = deployment.take_warnings();
-        assert_has(&warnings, "was [secret]");
-        assert!(!warnings.contains("rotated") && !warnings.contains("hunter22"), "{warnings}");
+        let error = deployment.stopped(&json!({"tags": tags("two")})).await;
+        assert_has(&error, "is [secret]");
+        assert!(!error.contains("rotated") && !error.contains("hunter22"), "{error}");
     }
 }

@@ -142,8 +142,8 @@ impl Trial {
 }
 
 #[tokio::test]
-async fn a_changed_value_stays_unless_the_run_says_otherwise() {
-    let (mut kept, mut warned, mut stopped) = (0, 0, 0);
+async fn a_changed_value_stays_unless_the_plan_shows_it_or_the_run_stops() {
+    let (mut kept, mut stopped) = (0, 0);
     for seed in 0..TRIALS {
         let trial = Trial::run(seed).await;
         let (entry, name) = &trial.changed;
@@ -154,15 +154,11 @@ async fn a_changed_value_stays_unless_the_run_says_otherwise() {
             Ok(after) if value_in(after.as_array().unwrap()).as_ref() == Some(&entry[name]) => kept += 1,
             _ if trial.old == trial.new => panic!("seed {seed} edits no entry: {}", trial.describe()),
             Err(_) => stopped += 1,
-            Ok(_) if is_planned => {}
-            Ok(_) => {
-                assert!(trial.warnings.contains(&format!("was {}", entry[name])), "seed {seed}: {}", trial.describe());
-                warned += 1;
-            }
+            Ok(_) => assert!(is_planned, "seed {seed}: {}", trial.describe()),
         }
     }
-    // Stopping or warning every time would satisfy the property too.
-    assert!(kept > warned && warned > 0 && stopped < TRIALS / 20, "{kept} kept, {warned} warned, {stopped} stopped");
+    // Stopping every time would satisfy the property too.
+    assert!(kept > TRIALS / 2 && stopped > 0, "{kept} kept, {stopped} stopped");
 }
 
 #[tokio::test]

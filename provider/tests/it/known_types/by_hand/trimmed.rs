@@ -25,15 +25,18 @@ fn read(condition: &Json, values: Json) -> Json {
     with(condition, &json!({"Values": values}))
 }
 
-/// Someone adds a condition, and the program changes the priority. Returns the sent conditions and the warnings.
+/// Someone adds a condition, and the program changes the priority. Returns the sent conditions and the warnings, or
+/// else null and the error.
 async fn new_priority(history: History, added: &Json, is_first: bool) -> (Json, String) {
     let own = read(&path("/a"), json!(["/a"]));
     let mut scene = CONDITIONS.deploy_read_as(history, json!([path("/a")]), &json!([own])).await;
     scene.by_hand(if is_first { json!([added, own]) } else { json!([own, added]) });
 
     let program = with(&CONDITIONS.program(&scene.entries, 0), &json!({"priority": 20}));
-    let sent = scene.deployment.update(&program).await.unwrap();
-    (sent["Conditions"].clone(), scene.deployment.take_warnings())
+    match scene.deployment.update(&program).await {
+        Ok(sent) => (sent["Conditions"].clone(), scene.deployment.take_warnings()),
+        Err(error) => (Json::Null, error.to_string()),
+    }
 }
 
 #[tokio::test]
@@ -75,8 +78,7 @@ async fn a_condition_that_would_be_removed_is_reported() {
             let own = read(&path("/a"), json!(["/a"]));
             let mut scene = CONDITIONS.deploy_read_as(history, json!([path("/a")]), &json!([own])).await;
             scene.by_hand(json!([own, read(&header(), json!([]))]));
-            let report = scene.edit(edit).await.err().unwrap_or_else(|| scene.deployment.take_warnings());
-            assert_has(&report, "http-header");
+            assert_has(&scene.edit(edit).await.unwrap_err(), "http-header");
         }
     }
 }

@@ -68,6 +68,12 @@ impl Outcome {
         self.succeeds().writes(&[])
     }
 
+    /// The rest of each word of the errors that has this prefix.
+    pub fn words_after(&self, prefix: &str) -> Vec<String> {
+        let words = self.errors.iter().flat_map(|error| error.split([' ', '\'']));
+        words.filter_map(|word| word.strip_prefix(prefix)).map(str::to_owned).collect()
+    }
+
     /// Bounds the step before each pointer to the manual, so that both have about 400 characters beside the identifiers.
     pub(super) fn assert_advice_is_short(&self) {
         for message in self.errors.iter().chain(&self.warnings) {

@@ -126,6 +126,21 @@ impl<'a> Run<'a> {
         self
     }
 
+    /// An error hook retries an Update, for which the engine sends the entry as it was `before`.
+    pub fn retry_update(mut self, resource: &Resource, before: Entry) -> Self {
+        self.outcome.errors.pop().unwrap();
+        self.has_ended = false;
+        let index = self.find(resource).unwrap();
+        self.stack.state[index] = before;
+        self.update(resource, index, props(resource.inputs.clone()));
+        self
+    }
+
+    pub fn meanwhile(self, change: impl FnOnce(&Stack)) -> Self {
+        change(self.stack);
+        self
+    }
+
     /// Deletes the entries that await deletion or that the program has not registered, the latest first, and ends the run.
     pub fn finish(mut self) -> Outcome {
         if self.has_ended {

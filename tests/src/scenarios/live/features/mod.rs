@@ -73,6 +73,8 @@ pub(super) fn select(has_free: bool, has_paid: bool) -> Vec<&'static Suite> {
 
 static FREE: Suite = Suite {
     needs: &[
+        "AWS::ApiGateway::GatewayResponse",
+        "AWS::ApiGateway::RestApi",
         "AWS::ApiGatewayV2::Api",
         "AWS::ApiGatewayV2::Integration",
         "AWS::ApiGatewayV2::Route",
@@ -155,6 +157,7 @@ static FREE: Suite = Suite {
         ("store", "a key-value store with an import source can be updated", write_only::key_value_store),
         ("batch", "a Fargate environment with an update policy can be disabled", write_only::fargate_environment),
         ("flink", "a Flink application takes a new tag and a new jar", write_only::flink_application),
+        ("rest", "a REST API keeps its separate response when it is tagged", write_only::rest_api),
         ("alias", "an alias with a deployment preference takes a new description and version", rejected_reads::alias),
         ("sync", "an imported DataSync task without a schedule can be updated", rejected_reads::transfer_task),
         ("builder", "an imported Image Builder configuration can be updated", rejected_reads::image_infrastructure),

@@ -139,3 +139,16 @@ pub(super) fn flink_application(stack: &Stack<'_>) -> Result<Finding> {
         Ok(Finding::Passed)
     })
 }
+
+/// The edit of a tag omits the definition, whose import would delete the separate response.
+pub(super) fn rest_api(stack: &Stack<'_>) -> Result<Finding> {
+    let name = stack.name_for("api");
+    let body = json!({"openapi": "3.0.1", "info": {"title": name, "version": "1"}, "paths": {}});
+    let mut inputs = json!({"name": name, "body": body});
+    let mut api = stack.create("AWS::ApiGateway::RestApi", &inputs)?;
+    let response = json!({"restApiId": api.state.id, "responseType": "UNAUTHORIZED", "statusCode": "418"});
+    let response = stack.create("AWS::ApiGateway::GatewayResponse", &response)?;
+
+    api.add_tag(&mut inputs)?;
+    response.expect("the separate response", |model| model.is_some_and(|model| model["StatusCode"] == "418"))
+}

@@ -1,0 +1,103 @@
+//! Asks the user about the [stored items](crate::state::stored::listed) of a shared list that the program lacks.
+
+use sha2::{Digest as _, Sha256};
+use value::{Map, Urn};
+
+use super::Stack;
+use crate::config::{Frontend, UNLISTED_ITEMS};
+use crate::diagnostics::commands::{Argument, Pulumi};
+use crate::diagnostics::manual::Topic;
+use crate::model::ignore_changes::IgnoreChanges;
+use crate::resources::{Kind, extension};
+use crate::state::stored::listed::{Item, Lists};
+
+const MAX_NAME_LENGTH: usize = 60;
+
+/// The result of applying the user's answers to a state.
+#[derive(Default)]
+pub(crate) struct Answered {
+    /// Whether an update must store the state, even if nothing else changes.
+    pub(crate) is_changed: bool,
+    /// The error that asks about the other items.
+    pub(crate) question: Option<String>,
+}
+
+impl Stack<'_> {
+    pub(crate) fn apply_answers(
+        self,
+        kind: Kind,
+        urn: &Urn,
+        olds: &mut Map,
+        news: &Map,
+        ignored: &[String],
+    ) -> Answered {
+        let mut open = Vec::new();
+        let mut settle = |cfn_type: &str, outputs: &mut Map, news: &Map, ignored: &[String]| {
+            Lists { cfn_type, outputs }.settle(news, &IgnoreChanges::parse(ignored), |item| {
+                let key = key(urn, &item);
+                let answer = self.settings.unlisted_items.get(&key).copied();
+                open.extend(
+                    answer.is_none().then(|| (key, format!("{}: {}", item.list.name(), item.list.label(item.entry)))),
+                );
+                answer
+            })
+        };
+
+        let is_changed = match kind {
+            // Other callers than the engine have no refresh by another provider.
+            _ if !self.journal.claims.is_engine() => false,
+            Kind::Standard(it) if it.tags.has_exclusive_lists(it.cfn_type()) => false,
+            Kind::Standard(it) => settle(it.cfn_type(), olds, news, ignored),
+            // Its update compares every input if the plan is empty, so it waits for one that has an edit.
+            Kind::Extension(_) => {
+                extension::with_flat_state(olds, news, |cfn_type, outputs, news| settle(cfn_type, outputs, news, &[]));
+                false
+            }
+            Kind::Custom | Kind::Object => false,
+        };
+        Answered { is_changed, question: (!open.is_empty()).then(|| self.question(urn, &open)) }
+    }
+
+    /// `open` has the key and the description of each item.
+    fn question(self, urn: &Urn, open: &[(String, String)]) -> String {
+        let setting = |key: &str, answer: &str| match self.frontend {
+            Frontend::Sst | Frontend::Ubx => format!("\"{key}\": \"{answer}\","),
+            Frontend::Cli | Frontend::AutomationApi => {
+                let path = format!("aws-native:{UNLISTED_ITEMS}.{key}");
+                Pulumi::for_step(urn).set_config(&["--path"], &path, Argument::Known(answer))
+            }
+        };
+        let lines = |line: &dyn Fn(&str, &str) -> String| {
+            String::from_iter(open.iter().map(|(key, item)| format!("\n    {}", line(key, item))))
+        };
+        let step = match self.frontend {
+            Frontend::Sst => "add one line for each item to `unlistedItems` of \"aws-native\" in sst.config.ts",
+            Frontend::Ubx => "add one line for each item to `unlisted_items` in the provider's `config`",
+            Frontend::Cli | Frontend::AutomationApi => "run one of the two commands for each item",
+        };
+        format!(
+            "the state lists items that the program lacks, and does not show whether you dropped them:{}\n  \
+             A refresh by the Go provider may have copied them from separate resources. To leave an item in AWS:{}\n  \
+             To remove it from AWS:{}\n  \
+             next step: {step}.{}",
+            lines(&|_, item| item.to_owned()),
+            lines(&|key, _| setting(key, "keep")),
+            lines(&|key, _| setting(key, "remove")),
+            Topic::UNLISTED_ITEM
+        )
+    }
+}
+
+/// The key of an item's answer, as in `api-logs-1a2b3c`. It omits the stack, so that a project can answer for all.
+fn key(urn: &Urn, item: &Item<'_>) -> String {
+    let Item { list, entry, index, list_length } = *item;
+    let identity =
+        if list.has_public_key(entry) { list.key(entry).id().to_owned() } else { format!("{index}/{list_length}") };
+    let resource = urn.as_str().splitn(3, "::").last().unwrap_or_default();
+    let digest = hex::encode(&Sha256::digest([resource, list.path, &identity].join("\0"))[..3]);
+
+    let name = format!("{}-{}", urn.name(), list.public_name(entry));
+    let words = name.split(|character: char| !character.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    let name = String::from_iter(words.flat_map(|word| word.chars().chain(['-'])).take(MAX_NAME_LENGTH));
+    format!("{name}{digest}")
+}
