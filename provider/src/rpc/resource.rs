@@ -168,6 +168,7 @@ impl Provider {
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
         let force_destroy = read.inputs.as_mut().map(|inputs| ForceDestroy::take(kind, inputs));
+        let was_listed = read.inputs.as_ref().is_some_and(listed::is_marked);
         let mut entry = None;
         if reads_entry && let Some(outputs) = &mut read.properties {
             let annotations = imports::take_annotations(kind, outputs, read.inputs.as_mut());
@@ -208,6 +209,14 @@ impl Provider {
             && let Ok(Some(ReadFound { inputs, .. })) | Err(Failure::InitFailed { inputs, .. }) = &mut result
         {
             force_destroy.put(inputs);
+        }
+
+        // A refresh without drift changes no input.
+        if let (Kind::Standard(it), Ok(Some(ReadFound { properties, inputs, .. })), true) =
+            (kind, &mut result, was_listed)
+            && listed::unverified(it.cfn_type(), properties).is_empty()
+        {
+            listed::mark(it.cfn_type(), inputs);
         }
 
         if matches!(result, Ok(None))

@@ -38,6 +38,10 @@ pub(crate) fn mark(cfn_type: &str, inputs: &mut Map) {
     inputs.extend((count > 0).then(|| (LISTED.to_owned(), Value::Number(count as f64))));
 }
 
+pub(crate) fn is_marked(inputs: &Map) -> bool {
+    inputs.contains_key(LISTED)
+}
+
 /// Removes that mark, and returns its value.
 pub(crate) fn unmark(inputs: &mut Map) -> Option<f64> {
     inputs.remove(LISTED)?.unsecret().as_number()
