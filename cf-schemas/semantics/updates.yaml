@@ -98,6 +98,11 @@ not-resent:
     assumed: true
     source: DocumentDB API reference, ModifyDBCluster
     evidence: inferred
+  - type: AWS::DocDB::DBCluster
+    paths: [RotateMasterUserPassword]
+    one-time: true
+    source: DocumentDB API reference, ModifyDBCluster
+    evidence: inferred
   - type: AWS::DocDBElastic::Cluster
     paths: [AdminUserPassword]
     assumed: true

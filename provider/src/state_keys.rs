@@ -18,7 +18,7 @@ pub(crate) const UNSENT: &str = "__unsent";
 /// The program's version of the inputs in which a refresh has stored a change beside a write-only secret.
 pub(crate) const ORIGINALS: &str = "__originals";
 
-/// In the engine's inputs: the number of items that a program has listed in the resource's shared lists.
+/// Starts a key in the engine's inputs, which ends in the number of items that a program has in its shared lists.
 pub(crate) const LISTED: &str = "__listed";
 
 /// The key of the record of [`crate::state::last_write`].

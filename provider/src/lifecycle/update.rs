@@ -193,8 +193,9 @@ impl<T: CloudControl> Updater<'_, T> {
         let old = match state.has_pending_write() {
             true => {
                 let mut applied = state.applied(&live);
-                // An entry that has appeared since the plan may be anyone's.
-                let unlisted = state.unlisted(self.sides.recorded().inputs.unwrap_or(&none), news, &live);
+                // An entry that has appeared since the plan may be anyone's, unless it is a tag that we have sent.
+                let mut unlisted = state.unlisted(self.sides.recorded().inputs.unwrap_or(&none), news, &live);
+                unlisted.retain(|list| !(list.are_tags && state.knows_sent_keys(&list.path)));
                 unlisted::remove(&unlisted, &live, &mut applied, Object::of(self.resource_type));
                 // The ignored paths take their values from `news`, so that drift there does not enter the patch.
                 Cow::Owned(ignore::with_old_values(&self.sides.ignore_changes, news, applied))

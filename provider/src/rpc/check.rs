@@ -46,7 +46,6 @@ impl Provider {
         // `pulumi import` checks the inputs that Read has returned.
         let is_import = annotations::unmark_import_inputs(&mut check.news);
         listed::unmark(&mut check.news);
-        listed::unmark(&mut check.olds);
         run.questions.note_activity();
         // The Delete of `lumirpc` carries no state, so there the input stays unknown.
         let force_destroy = (!self.is_lumi).then(|| ForceDestroy::take(kind, &mut check.news));

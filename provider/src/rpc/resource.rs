@@ -41,7 +41,9 @@ impl Provider {
             let clients = |region: &str| self.clients(configured, region);
             let stack = configured.stack(&run, &clients);
             stack.classify(&diff) == DiffKind::Program
-                && stack.apply_answers(kind, &diff.urn, &mut diff.olds, &diff.news, &diff.ignore_changes).is_changed
+                && stack
+                    .apply_answers(kind, &diff.urn, &mut diff.olds, &diff.news, &diff.ignore_changes, None)
+                    .is_changed
         });
 
         let failed = |failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]);
@@ -288,7 +290,8 @@ impl Provider {
         decoded?;
         stack.check_owner(&entry, "updated").map_err(failed)?;
 
-        let answered = stack.apply_answers(kind, &urn, &mut olds, &news, &request.ignore_changes);
+        // A preview that goes on after its question must not also warn of a removal.
+        let answered = stack.apply_answers(kind, &urn, &mut olds, &news, &request.ignore_changes, Some(true));
         if let Some(message) = answered.question {
             if !request.preview || run.questions.is_last().await {
                 return Err(failed(Failure::Refused { code: Code::FailedPrecondition, message }));

@@ -225,8 +225,8 @@ impl Stack<'_> {
             ),
             Loss::Destroy => "deploy the resource option `retainOnDelete` first".to_owned(),
             _ if !self.is_declared(&entry.urn) => {
-                "restore its declaration and deploy. After a rename, consent there to delete the new resource, and \
-                 then rename with `aliases`"
+                "restore its declaration and deploy. If you meant to rename it, that run asks for consent to delete \
+                 the new resource. Give it, deploy, and then rename with `aliases`"
                     .to_owned()
             }
             _ if !self.is_replaced(entry) => "deploy without the flag or option that replaces it".to_owned(),

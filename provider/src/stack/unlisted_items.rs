@@ -23,6 +23,7 @@ pub(crate) struct Answered {
 }
 
 impl Stack<'_> {
+    /// `assumed` stands in for a missing answer, and says whether the item stays.
     pub(crate) fn apply_answers(
         self,
         kind: Kind,
@@ -30,6 +31,7 @@ impl Stack<'_> {
         olds: &mut Map,
         news: &Map,
         ignored: &[String],
+        assumed: Option<bool>,
     ) -> Answered {
         let mut open = Vec::new();
         let mut settle = |cfn_type: &str, outputs: &mut Map, news: &Map, ignored: &[String]| {
@@ -39,7 +41,7 @@ impl Stack<'_> {
                 open.extend(
                     answer.is_none().then(|| (key, format!("{}: {}", item.list.name(), item.list.label(item.entry)))),
                 );
-                answer
+                answer.or(assumed)
             })
         };
 

@@ -71,6 +71,10 @@ impl Outline {
         self.0.contains_key(name)
     }
 
+    pub(super) fn has_parts(&self, name: &str) -> bool {
+        self.0.get(name).is_some_and(|node| node.unsecret().as_object().is_some())
+    }
+
     /// The top-level inputs that had a secret.
     pub(super) fn secret_names(&self) -> impl Iterator<Item = &str> {
         self.0.iter().filter(|(_, node)| has_secret(node)).map(|(name, _)| name.as_str())

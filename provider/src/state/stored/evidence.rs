@@ -58,6 +58,11 @@ impl StoredState {
         self.creation() != Creation::Complete || self.pending.sent.as_ref().is_some_and(|sent| sent.has(name))
     }
 
+    /// Whether the record of a failed update has the keys that it changed in this top-level input.
+    pub(crate) fn knows_sent_keys(&self, name: &str) -> bool {
+        self.creation() == Creation::Complete && self.pending.sent.as_ref().is_some_and(|sent| sent.has_parts(name))
+    }
+
     /// The entries of `live` that an update from `olds` to `news` has in neither.
     pub(crate) fn unlisted(&self, olds: &Map, news: &Map, live: &Map) -> Vec<Unlisted> {
         if !live.iter().any(|(name, live)| unlisted::may_have_any([olds.get(name), news.get(name)], live)) {

@@ -4,7 +4,10 @@
 //! from the program's. If a program then lacks an item, only the user knows whether it was dropped or never listed.
 //!
 //! A first program that lacks none causes no update, so the outputs cannot learn of it. But the engine stores the result
-//! of Check, which therefore has [`LISTED`]. Its value is the number of items, which a later copy would change.
+//! of Check, which therefore has a key of [`LISTED`] and the number of items, which a later copy would change.
+//!
+//! That key's value must be null, which the engine's comparison of inputs takes for absent. After a switch back, any other
+//! value would make the Go provider update the resource, which removes the items of separate resources.
 
 use std::collections::HashSet;
 
@@ -35,16 +38,18 @@ pub(crate) struct Lists<'a> {
 /// Marks the checked inputs of an existing resource.
 pub(crate) fn mark(cfn_type: &str, inputs: &mut Map) {
     let count = count(cfn_type, inputs);
-    inputs.extend((count > 0).then(|| (LISTED.to_owned(), Value::Number(count as f64))));
+    inputs.extend((count > 0).then(|| (format!("{LISTED}{count}"), Value::Null)));
 }
 
 pub(crate) fn is_marked(inputs: &Map) -> bool {
-    inputs.contains_key(LISTED)
+    inputs.keys().any(|key| key.starts_with(LISTED))
 }
 
-/// Removes that mark, and returns its value.
-pub(crate) fn unmark(inputs: &mut Map) -> Option<f64> {
-    inputs.remove(LISTED)?.unsecret().as_number()
+/// Removes that mark, and returns its number.
+pub(crate) fn unmark(inputs: &mut Map) -> Option<usize> {
+    let key = inputs.keys().find(|key| key.starts_with(LISTED))?.clone();
+    inputs.remove(&key);
+    key.strip_prefix(LISTED)?.parse().ok()
 }
 
 fn count(cfn_type: &str, inputs: &Map) -> usize {
@@ -71,10 +76,10 @@ fn ownership(outputs: &Map) -> Ownership {
 
 impl Lists<'_> {
     /// Verifies the lists whose items the engine's inputs all have, if those have the mark `listed`.
-    pub(crate) fn verify_by(&mut self, engine_inputs: &Map, listed: f64) {
+    pub(crate) fn verify_by(&mut self, engine_inputs: &Map, listed: usize) {
         let lists = unverified(self.cfn_type, self.outputs);
         let stored = checkpoint::inputs_or_all(self.outputs);
-        if lists.is_empty() || count(self.cfn_type, engine_inputs) as f64 != listed {
+        if lists.is_empty() || count(self.cfn_type, engine_inputs) != listed {
             return;
         }
 

@@ -97,6 +97,20 @@ async fn tags_of_others_survive_the_retry_of_an_edit_of_tags() {
 }
 
 #[tokio::test]
+async fn revert_removes_the_tag_that_an_interrupted_update_has_added_late() {
+    let program =
+        |keys: &[&str]| json!({"tags": Vec::from_iter(keys.iter().map(|key| json!({"key": key, "value": "1"})))});
+    let mut queue = Deployment::deployed("sqs:Queue", &program(&["a"])).await;
+    queue.aws().outcome = Outcome::LandsLate;
+    queue.up(&program(&["a", "b"])).await;
+    queue.aws().outcome = Outcome::Succeeds;
+    queue.list("/Tags").push(json!({"Key": "other", "Value": "1"}));
+
+    queue.up(&program(&["a"])).await;
+    assert_eq!(Vec::from_iter(queue.list("/Tags").iter().map(|tag| tag["Key"].clone())), ["a", "other"]);
+}
+
+#[tokio::test]
 async fn outline_of_an_earlier_release_still_reverts_its_whole_map() {
     let old = variables(json!({"A": "1"}));
     let mut function = Deployment::deployed("lambda:Function", &old).await;

@@ -117,6 +117,16 @@ async fn empty_document_that_the_go_provider_printed_keeps_its_content() {
 }
 
 #[tokio::test]
+async fn empty_document_keeps_its_content_through_an_edit_of_its_list() {
+    let program =
+        |model: &str| json!({"variants": [{"name": "a", "modelId": model, "additionalModelRequestFields": {}}]});
+    let live = |model: &str| json!({"Variants": [{"Name": "a", "ModelId": model, "AdditionalModelRequestFields": {"top_k": 5}}]});
+    let mut prompt = Deployment::from_go("bedrock:Prompt", &program("one"), live("one"));
+    prompt.refresh().await;
+    assert_eq!(prompt.update(&program("two")).await.unwrap(), live("two"));
+}
+
+#[tokio::test]
 async fn ignored_alternative_keeps_the_one_that_someone_has_selected() {
     let rule = |name: &str, priority: u32| json!({"name": name, "priority": priority, "action": {"block": {}}});
     let program = |priority| json!({"scope": "REGIONAL", "rules": [rule("a", 0), rule("b", priority)]});

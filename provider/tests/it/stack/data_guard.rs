@@ -81,7 +81,7 @@ fn new_logical_name_keeps_the_store_in_every_retry() {
         stack.up(&unnamed.clone().named("renamed")).fails_with(&[
             &format!("this run would delete AWS::DynamoDB::Table {original} {LOSES_DATA}"),
             "other removals may not have happened",
-            "restore its declaration and deploy. After a rename, consent there",
+            "restore its declaration and deploy. If you meant to rename it",
             "--stack dev\n",
         ]);
     }

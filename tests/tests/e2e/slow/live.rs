@@ -124,7 +124,7 @@ fn whole_run_passes_and_leaves_only_foreign_resources() {
     assert_eq!(cloud.all_resources().unwrap(), foreign);
     assert!(out.contains("\"iam:CreateRole\"") && out.contains("40 of 40 resources passed"), "{out}");
     // The emulator neither substitutes nor overwrites, and accepts any policy.
-    assert!(out.contains("Features: 26 of 30 passed") && report.contains("without its substitutions"), "{report}");
+    assert!(out.contains("Features: 27 of 31 passed") && report.contains("without its substitutions"), "{report}");
     assert!(report.contains("overwriting, AWS::CloudWatch::Alarm: a second create"), "{report}");
     assert!(report.contains("- ok: an import by a JSON id records the plain id: Cloud Control returns"), "{report}");
     // The emulator, like AWS, rejects this type's List step without a query.
@@ -222,7 +222,7 @@ fn failed_feature_fails_the_run_and_leaves_nothing() {
     let deny = json!({"when": {"operation": "update", "type": "AWS::DynamoDB::Table"}, "then": {"error": {"code": "AccessDeniedException"}}});
     cloud.rule(&deny).unwrap();
     let Output { ok, report, .. } = Live::of_types(cloud.url(), "features", no_rows()).wait();
-    assert!(!ok && report.contains("- FAILED: a table") && report.contains("Features: 25 of 30 passed"), "{report}");
+    assert!(!ok && report.contains("- FAILED: a table") && report.contains("Features: 26 of 31 passed"), "{report}");
     assert_eq!(cloud.all_resources().unwrap(), foreign);
 }
 

@@ -278,6 +278,35 @@ fn a_policy_that_moves_inline_stays() {
     assert_settled(&cloud, &sandbox);
 }
 
+/// The Go provider's state does not say who listed an item.
+fn forget_who_listed(sandbox: &Sandbox) {
+    let mut state = sandbox.export().unwrap();
+    for resource in state["deployment"]["resources"].as_array_mut().unwrap() {
+        if let Some(outputs) = resource.get_mut("outputs").and_then(Json::as_object_mut) {
+            outputs.remove("__shared");
+        }
+    }
+    let file = sandbox.program().with_file_name("state.json");
+    std::fs::write(&file, state.to_string()).unwrap();
+    sandbox.succeed(&["stack", "import", "--file", file.to_str().unwrap()]).unwrap();
+}
+
+#[test]
+fn an_unchanged_first_program_lets_the_next_one_revoke_and_adds_only_a_null_to_the_inputs() {
+    let (cloud, sandbox) = deploy(&role("", ""));
+    forget_who_listed(&sandbox);
+    let before = sandbox.state().unwrap().remove(0)["inputs"].take();
+    sandbox.succeed(&["up", "--yes", "--expect-no-changes"]).unwrap();
+
+    // The engine compares the inputs for the Go provider, which would remove the separate policy in an update.
+    let mut after = sandbox.state().unwrap().remove(0)["inputs"].take();
+    after.as_object_mut().unwrap().retain(|_, input| !input.is_null());
+    assert_eq!(after, before);
+
+    edit(&sandbox, "      policies:", "#     policies:");
+    assert_eq!(actions(&cloud), json!(["s3:Get*"]));
+}
+
 #[test]
 fn one_preview_asks_about_every_role_and_one_run_applies_the_answers() {
     const COUNT: usize = 30;
@@ -291,14 +320,7 @@ fn one_preview_asks_about_every_role_and_one_run_applies_the_answers() {
     };
     let (cloud, sandbox) = deploy(&roles(&|_| format!("{LOGS}, {}", LOGS.replace("logs", "copied"))));
 
-    // The Go provider's state does not say who listed an item.
-    let mut state = sandbox.export().unwrap();
-    for resource in state["deployment"]["resources"].as_array_mut().unwrap() {
-        resource["outputs"].as_object_mut().map(|outputs| outputs.remove("__shared"));
-    }
-    let file = sandbox.program().with_file_name("state.json");
-    std::fs::write(&file, state.to_string()).unwrap();
-    sandbox.succeed(&["stack", "import", "--file", file.to_str().unwrap()]).unwrap();
+    forget_who_listed(&sandbox);
 
     let program = roles(&|at| if at == 0 { String::new() } else { LOGS.to_owned() });
     sandbox.write_program(&format!("name: lists\nruntime: yaml\nresources:\n{program}")).unwrap();
@@ -308,6 +330,7 @@ fn one_preview_asks_about_every_role_and_one_run_applies_the_answers() {
     let keys = printed.split([' ', '\'']).filter(|word| word.starts_with("aws-native:unlistedItems."));
     let keys = std::collections::BTreeSet::from_iter(keys);
     assert_eq!(keys.len(), COUNT + 1, "{printed}");
+    assert!(!printed.contains("this update removes"), "{printed}");
     for key in keys {
         let answer = if key.contains("-copied-") { "keep" } else { "remove" };
         sandbox.succeed(&["config", "set", "--path", key, answer]).unwrap();

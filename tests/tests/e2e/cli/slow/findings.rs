@@ -4,7 +4,7 @@ use super::*;
 use crate::support::load_recorded_stack;
 
 const FIXTURE: &str = "go-1.84.0-findings";
-const QUIET: &str = "resources    none needs a step; the state does not show lookups, or separate resources in other";
+const QUIET: &str = "resources    none needs a step; the state does not show lookups";
 
 fn fixture(file: &str) -> PathBuf {
     repository().join("tests/states").join(FIXTURE).join(file)
@@ -18,7 +18,7 @@ fn refreshed() -> Project {
 }
 
 #[test]
-fn findings_change_no_exit_status_and_end_with_the_printed_import() {
+fn findings_change_no_exit_status_and_the_printed_answer_keeps_a_copied_policy() {
     let project = refreshed();
     let state = project.sandbox.export().unwrap();
     let printed = project.run(&["switch", "--as", "1.84.0"], 0);
@@ -26,11 +26,9 @@ fn findings_change_no_exit_status_and_end_with_the_printed_import() {
     assert_eq!((project.sandbox.export().unwrap(), project.cloud.mutations().unwrap().len()), (state, 0));
     assert_contains(&project.run(&["doctor", "--strict"], 1), &["failed under --strict: the lock is pending\n"]);
 
-    for (name, token) in [("api", "iam:Role"), ("web", "ec2:SecurityGroup")] {
-        let line = printed.lines().find(|line| line.contains(&format!("\"{name}\" (aws-native:{token})"))).unwrap();
-        let option = line.split('`').nth(1).unwrap();
-        project.sandbox.edit(&format!("  {name}:\n"), &format!("  {name}:\n    options: {{{option}}}\n")).unwrap();
-    }
+    let refused = project.sandbox.run(&["preview"]).unwrap().all();
+    let key = refused.split([' ', '\'']).find(|word| word.starts_with("aws-native:unlistedItems.api-logs-")).unwrap();
+    project.sandbox.succeed(&["config", "set", "--path", key, "keep"]).unwrap();
     project.sandbox.up().unwrap();
     assert_eq!(project.cloud.mutations().unwrap().len(), 0);
     assert_eq!(project.cloud.resources("AWS::IAM::RolePolicy").unwrap().len(), 2);
@@ -70,7 +68,7 @@ fn refresh_without_a_deployment_keeps_the_findings() {
     let project = refreshed();
     project.run(&["switch", "--as", "1.84.0", "--no-lock"], 0);
     project.sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
-    assert_contains(&project.run(&["doctor", "--strict"], 0), &["\"images\" (", "\"api\" ("]);
+    assert_contains(&project.run(&["doctor", "--strict"], 0), &["\"images\" ("]);
 }
 
 #[test]

@@ -131,7 +131,7 @@ fn checks_fail_if_an_update_loses_or_keeps_a_value() {
         let is_first = damaged.lock().unwrap().insert(format!("{type_name} {} {}", model["Id"], model["Name"]));
         is_first.then(|| (path.to_owned(), value)).into_iter().collect()
     });
-    assert!(!ok && report.contains("Features: 18 of 30 passed"), "{report}");
+    assert!(!ok && report.contains("Features: 19 of 31 passed"), "{report}");
     for (claim, error) in [
         ("a secret keeps", "an update without SecretString changed the value"),
         ("an unrelated edit", "the edit replaced the rotated value"),

@@ -38,7 +38,7 @@ fn new_logical_name_keeps_the_store_and_the_advised_steps_rename_it() {
         let stack = deployed("jobs", queue(), is_upgraded);
         let original = stack.ids(QUEUE);
         let error = assert_keeps(&stack, &json!({"tasks": queue()}), &original[0]);
-        assert_contains(&error, &["restore its declaration and deploy. After a rename, consent there"]);
+        assert_contains(&error, &["restore its declaration and deploy. If you meant to rename it"]);
 
         let restored = json!({"jobs": queue()});
         stack.consent(&stack.fail(&restored, &[]));
