@@ -95,7 +95,7 @@ fn all_checks_pass_with_the_values_that_aws_adds() {
     let reject = json!({"reject-readback": {"path": "/properties/DeploymentId"}});
     cloud.rule(&json!({"when": {"type": STAGE}, "then": reject})).unwrap();
     let Output { ok, err, report, .. } = run(&cloud, &["--paid"], filled_in);
-    assert!(ok && report.contains("Features: 31 of 35 passed"), "{err}{report}");
+    assert!(ok && report.contains("Features: 32 of 36 passed"), "{err}{report}");
     assert_line(&report, "- ok: a tag edit", "Cloud Control rejects the tags as a read returns them");
     assert_line(&report, "- ok: an egress rule", "AWS added both");
     assert_line(&report, "- ok: a stage", "rejects an update that keeps the deployment id");

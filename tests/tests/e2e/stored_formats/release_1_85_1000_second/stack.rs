@@ -56,15 +56,22 @@ impl Stack {
         self.sandbox.succeed(&[&["up", "--yes", "--skip-preview"], flags].concat()).unwrap();
     }
 
+    /// Answers the question about an item that the release's state does not show to be the program's.
+    fn answer(&self, resource: &str, answer: &str) {
+        let error = self.sandbox.succeed(&["preview", "--target", &format!("**::{resource}")]).unwrap_err().to_string();
+        let key = error.split('\'').find(|word| word.starts_with("aws-native:unlistedItems.")).unwrap();
+        self.sandbox.succeed(&["config", "set", "--path", key, answer]).unwrap();
+    }
+
     #[track_caller]
     fn assert_up_finishes(&self, flags: &[&str], more_patches: &[(&str, &str)]) {
-        let (resources, mut objects) = (self.resources(), Bucket(&self.cloud).objects());
+        let (resources, mut objects) = (identifiers(&self.cloud), Bucket(&self.cloud).objects());
         // An update never overwrites another writer's object.
         Bucket(&self.cloud).delete("overwritten.txt");
         objects.insert("overwritten.txt".to_owned(), "ours".to_owned());
         self.up(flags);
         // This includes the cluster of `first-owner`, which is now that of `second-owner`, and the placement group.
-        assert_eq!(self.resources(), resources);
+        assert_eq!(identifiers(&self.cloud), resources);
         assert!(self.cloud.mutations().unwrap().iter().all(|call| call.operation == "UpdateResource"));
 
         let polled = self.log("GetResourceRequestStatus");
@@ -96,11 +103,6 @@ impl Stack {
         assert_eq!(by_resource(&self.events), expected);
         objects.retain(|key, _| !key.starts_with("responses/"));
         assert_eq!(Bucket(&self.cloud).objects(), objects);
-    }
-
-    /// Omits the separate policy of [`REFRESHED_ROLE`], whose removal the plan may show.
-    fn resources(&self) -> Vec<(String, String)> {
-        identifiers(&self.cloud).into_iter().filter(|(_, id)| *id != format!("data|{REFRESHED_ROLE}")).collect()
     }
 
     fn model(&self, type_name: &str, identifier: &str) -> Json {
@@ -162,12 +164,12 @@ mod slow {
     fn up_finishes_what_was_left_and_later_changes_are_exact() {
         let stack = Stack::load();
         let Stack { cloud, sandbox, .. } = &stack;
+        stack.answer(REFRESHED_ROLE, "keep");
         let mut plan = stack.plan();
-        let is_removal_shown = plan.remove(REFRESHED_ROLE).is_some();
+        assert_eq!(plan.remove(REFRESHED_ROLE).as_deref(), Some("update"));
         assert_eq!(plan, STEPS.map(|(name, step)| (name.to_owned(), step.to_owned())).into());
         stack.assert_up_finishes(&[], &[]);
-        let has_separate_policy = stack.model("AWS::IAM::Role", REFRESHED_ROLE).to_string().contains("\"data\"");
-        assert!(has_separate_policy || is_removal_shown);
+        assert!(stack.model("AWS::IAM::Role", REFRESHED_ROLE).to_string().contains("\"data\""));
 
         let edited =
             [("AWS::ECR::Repository", "repository"), ("AWS::DynamoDB::Table", "table"), ("AWS::IAM::Role", "role")];
@@ -194,6 +196,7 @@ mod slow {
     #[test]
     fn refresh_preserves_what_was_left_and_finds_the_expected_value_missing() {
         let stack = Stack::load();
+        stack.answer(REFRESHED_ROLE, "keep");
         stack.assert_up_finishes(&["--refresh"], &[("expected", "add /KmsKeyId")]);
         assert_eq!(stack.model(LOG_GROUP, "expected")["KmsKeyId"], KEY);
         assert_eq!(stack.policies(), ["data", "logs", "queue"]);
@@ -212,6 +215,7 @@ mod slow {
         ] {
             stack.sandbox.edit(from, to).unwrap();
         }
+        stack.answer("role", "remove");
         stack.up(&["--target", "**::repository", "--target", "**::table", "--target", "**::role"]);
         let patches =
             [["repository", "remove /LifecyclePolicy"], ["table", "remove /PointInTimeRecoverySpecification"]];
