@@ -12,7 +12,8 @@
 #   alias:         a path that the program may set instead of `filled-in`.
 #   ip-permission: protocol numbers equal their names, and only TCP, UDP and ICMP have ports.
 #   default:       the entries that AWS creates itself. They go when the program first sets the list.
-#   secret:        the properties that are marked as secret in a foreign entry, because its own resource often has them so.
+#   secret:        the properties that are marked as secret in a foreign entry, because its own resource may have them so.
+#                  The ranges of all addresses stay readable.
 #   filled-by:     the CloudFormation types that add entries, directly or through their service.
 #   separate:      one of those types whose properties are the entry, and its property with the id of the list's resource.
 #                  Its delete is skipped if the program lists the same entry inline.
@@ -68,6 +69,7 @@
   caseless: [IpProtocol]
   ip-permission: true
   default: [{ IpProtocol: "-1", CidrIp: 0.0.0.0/0 }, { IpProtocol: "-1", CidrIpv6: "::/0" }]
+  secret: [CidrIp, CidrIpv6, Description]
   filled-by: [AWS::EC2::SecurityGroupEgress]
   separate: [AWS::EC2::SecurityGroupEgress, GroupId]
   source: classify.ts, recording EC2.SecurityGroup.SgIngressRemoved
@@ -79,6 +81,7 @@
   alias: SourceSecurityGroupName
   caseless: [IpProtocol, SourceSecurityGroupName]
   ip-permission: true
+  secret: [CidrIp, CidrIpv6, Description]
   filled-by: [AWS::EC2::SecurityGroupIngress]
   separate: [AWS::EC2::SecurityGroupIngress, GroupId]
   source: https://github.com/go-to-k/cdk-real-drift/pull/430
@@ -129,6 +132,7 @@
   path: Policies
   key: [PolicyName]
   caseless: [PolicyName]
+  secret: [PolicyDocument]
   filled-by: [AWS::IAM::GroupPolicy, AWS::IAM::Policy]
   separate: [AWS::IAM::GroupPolicy, GroupName]
   source: the resource schemas
@@ -161,6 +165,7 @@
   path: Policies
   key: [PolicyName]
   caseless: [PolicyName]
+  secret: [PolicyDocument]
   filled-by: [AWS::IAM::RolePolicy, AWS::IAM::Policy]
   separate: [AWS::IAM::RolePolicy, RoleName]
   source: recording IAM.Role.BuildRoleB7C66CB2
@@ -181,6 +186,7 @@
   path: Policies
   key: [PolicyName]
   caseless: [PolicyName]
+  secret: [PolicyDocument]
   filled-by: [AWS::IAM::UserPolicy, AWS::IAM::Policy]
   separate: [AWS::IAM::UserPolicy, UserName]
   source: the resource schemas

@@ -6,7 +6,7 @@
 //! | module | purpose |
 //! |---|---|
 //! | `commands`, `diagnostic` | the commands that messages print; errors and warnings with template locations |
-//! | `secrets` | the values that stay out of files and messages |
+//! | `masks` | the placeholders that AWS returns for secrets |
 //! | `document` | YAML and JSON to nodes with locations |
 //! | `template` | nodes to declarations and expressions; native equivalents of types that Cloud Control lacks |
 //! | `physical_id` | the relation between `Ref` and the Cloud Control identifier |
@@ -30,11 +30,11 @@ mod diagnostic;
 mod discover;
 mod document;
 mod load;
+mod masks;
 mod pcl;
 mod physical_id;
 mod pulumi_cli;
 mod rpc;
-mod secrets;
 mod stack_config;
 mod template;
 mod translate;

@@ -3,7 +3,7 @@ runtime: yaml
 description: A folder as a private S3 bucket behind CloudFront, with one object per file.
 
 variables:
-  # Every file becomes public, including hidden ones.
+  # Every file becomes public, except `.git` and `.env*`.
   files:
     fn::invoke:
       function: aws-native:listFiles

@@ -14,7 +14,7 @@ use crate::process::clock;
 use crate::resources::custom;
 use crate::state::stored::StoredState;
 use crate::state::stored::annotations::{self, Annotations, Takeover};
-use crate::state::stored::first_program::AssumedPaths;
+use crate::state::stored::first_program::{self, AssumedPaths};
 
 /// What the engine stores for an adopted resource.
 pub struct Adopted {
@@ -55,6 +55,15 @@ impl Adopted {
         let assumed = AssumedPaths::take(&mut inputs);
         let outputs = custom::adopted(&inputs, physical_id, data)?;
         Some(Self::new(inputs, outputs, assumed, Some(region)))
+    }
+
+    /// Omits the secrets from the engine's inputs, which `pulumi import` prints. The checkpoint keeps them.
+    ///
+    /// The engine copies an ignored input into the program's, so those properties stay whole.
+    #[must_use]
+    pub fn without_secret_inputs(mut self, is_ignored: impl Fn(&str) -> bool) -> Self {
+        first_program::omit_secrets(&mut self.inputs, is_ignored);
+        self
     }
 
     fn new(mut inputs: Map, mut outputs: Map, assumed: AssumedPaths, region: Option<&str>) -> Self {

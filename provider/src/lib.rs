@@ -6,7 +6,7 @@
 //! |---|---|
 //! | `process`, `state_keys` | clock, supported engines, logging and panic handling; reserved keys in stored outputs |
 //! | `diagnostics` | secret redaction, suggestions, shared hints and the commands that messages print |
-//! | `model` | resource types, name conversion, tags, lifecycle requests and responses |
+//! | `model` | resource types, name conversion, tags, the detector of credentials, lifecycle requests and responses |
 //! | `compare` | semantic equality of property values, and the pairing of list elements |
 //! | `inputs`, `config` | autonaming and validation of resource inputs; provider configuration |
 //! | `state` | inputs and outputs to store after a write, refresh or import |

@@ -18,6 +18,12 @@ pub(crate) const UNSENT: &str = "__unsent";
 /// The program's version of the inputs in which a refresh has stored a change beside a write-only secret.
 pub(crate) const ORIGINALS: &str = "__originals";
 
+/// The inputs in which the last program had a secret, although a refresh has removed it from the checkpoint.
+pub(crate) const GUARDED: &str = "__guarded";
+
+/// The note of a refresh about the changes that only a plain refresh accepts.
+pub(crate) const DRIFT: &str = "__drift";
+
 /// Starts a key in the engine's inputs, which ends in the number of items that a program has in its shared lists.
 pub(crate) const LISTED: &str = "__listed";
 
@@ -88,5 +94,5 @@ pub(crate) fn is_reserved(key: &str) -> bool {
 
 /// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
 pub(crate) fn is_envelope(key: &str) -> bool {
-    matches!(key, INPUTS | LAST_WRITE | EXPECTED | ORIGINALS | FOREIGN | PREVIOUS | REPLACED | UNFINISHED)
+    matches!(key, INPUTS | LAST_WRITE | EXPECTED | ORIGINALS | DRIFT | FOREIGN | PREVIOUS | REPLACED | UNFINISHED)
 }

@@ -45,8 +45,6 @@ pub(crate) struct Step {
     /// Between a refresh's Read and its Diff, by id: the inputs with the drift of the stored outputs and of the new read.
     /// That Diff gets only the new outputs.
     pub(crate) drift: HashMap<String, [Map; 2]>,
-    /// Likewise: the inputs that are lists which grant access and have a new foreign entry.
-    pub(crate) extended_lists: HashMap<String, Vec<String>>,
     /// Between a refresh's Read of a failed create and the Create of a forced replacement, which has no Diff: the resources
     /// that the failed one has replaced.
     pub(crate) originals: Vec<Predecessor>,

@@ -105,13 +105,15 @@ real-edits: generate $(GRPC_PYTHON) ## Check that edits from the history of publ
 # The script of each MODE of `make drift`, with its own options.
 DRIFT_repairs = drift_sweep.py $(if $(PEER),--peer "$(PEER)")
 DRIFT_unplanned-writes = unplanned_writes.py $(if $(SAVE),--save "$(SAVE)") $(if $(BASELINE),--baseline "$(BASELINE)")
+DRIFT_omitted = omitted_drift.py $(if $(PEER),--peer "$(PEER)")
+DRIFT_credentials = planted_credentials.py
 # Other programs use MODE too, so it counts only on the command line.
 DRIFT_MODE := $(or $(if $(filter command,$(origin MODE)),$(MODE)),repairs)
 
 .PHONY: drift
-drift: generate $(GRPC_PYTHON) ## Check that changes by hand are shown and repaired, or survive other edits: FACTS=DIR [MODE=repairs|unplanned-writes] [SEED=1] [SAMPLE=N] [ONLY=REGEX] [PEER=DIR] [SAVE=FILE] [BASELINE=FILE] [VERBOSE=1]
+drift: generate $(GRPC_PYTHON) ## Check that changes by hand are shown, are repaired, survive other edits, or stay secret: FACTS=DIR [MODE=repairs|unplanned-writes|omitted|credentials] [SEED=1] [SAMPLE=N] [ONLY=REGEX] [PEER=DIR] [SAVE=FILE] [BASELINE=FILE] [VERBOSE=1]
 	@$(REQUIRE_FACTS)
-	@test -n "$(firstword $(DRIFT_$(DRIFT_MODE)))" || { echo "drift: set MODE to repairs or unplanned-writes" >&2; exit 1; }
+	@test -n "$(firstword $(DRIFT_$(DRIFT_MODE)))" || { echo "drift: set MODE to repairs, unplanned-writes, omitted or credentials" >&2; exit 1; }
 	@$(BUILD) --bin $(PLUGIN)
 	@$(TARGET)/replay/bin/python -B scripts/compat/$(DRIFT_$(DRIFT_MODE)) $(TARGET)/debug/$(PLUGIN) "$(FACTS)" --seed $(or $(SEED),1) \
 		$(if $(SAMPLE),--sample $(SAMPLE)) --only '$(value ONLY)' $(if $(VERBOSE),--verbose)

@@ -6,11 +6,12 @@ Needs the schemas that `make generate` downloads. The last column of the table g
              operation of the create or read handler.
   name       The name of a read-only string ends like a credential's, as BillingToken does.
   review     credentials-review.tsv adds it, such as an input that AWS generates if the program omits it.
+  input      A user supplies it, and a read returns it: an input with such a name, or a key of a map from the review.
 
 Write-only properties and parts of the primary identifier are never listed. botocore also marks names, addresses and
 prompts. credentials-review.tsv excludes those, each line with a reason; its decisions are model-labelled.
 
-provider/src/state/credentials.rs marks the values in stored state, imported inputs, previews and the results of
+provider/src/state/credentials.rs marks the values in checked inputs, stored state, previews and the results of
 getters, and the RPC log redacts them. The package schema only names them in the resource's description. If it set
 their `secret` flag, generated SDKs would mark stored values without a write, and differ from the published ones.
 """
@@ -36,7 +37,7 @@ HEADER = """\
 """
 # Many models have no `sensitive` marks at all, so an output with such a name is a candidate too.
 CREDENTIAL_NAME = re.compile(
-    r"(password|passphrase|secret|token|credentials?|(access|api|auth|private|secret|shared|stream)key)(value)?$"
+    r"(password|passphrase|secret|token|credentials?|(access|api|auth|private|secret|shared|stream|vsan)key)(value)?$"
 )
 
 Segments = tuple[str, ...]
@@ -54,6 +55,7 @@ class Decision(NamedTuple):
     line: int
     is_secret: bool
     pattern: re.Pattern[str]
+    map_key: Row | None  # No schema names the keys of a map, so the line is the row.
 
 
 def read_review() -> list[Decision]:
@@ -62,10 +64,12 @@ def read_review() -> list[Decision]:
         if line.startswith("#") or not line:
             continue
         cells = line.split("\t")
-        if len(cells) != 4 or cells[0] not in ("secret", "plain") or not all(cells):
-            sys.exit(f"{REVIEW.name}:{number}: expected `secret` or `plain`, a type, a path and a reason, between tabs")
+        if len(cells) != 4 or cells[0] not in ("secret", "plain", "key") or not all(cells):
+            sys.exit(f"{REVIEW.name}:{number}: expected `secret`, `plain` or `key`, a type, a path and a reason, between tabs")
         try:
-            decisions.append(Decision(number, cells[0] == "secret", re.compile(f"(?:{cells[1]}) (?:{cells[2]})")))
+            pattern = re.compile(f"(?:{cells[1]}) (?:{cells[2]})")
+            map_key = Row(cells[1], cells[2], "input") if cells[0] == "key" else None
+            decisions.append(Decision(number, cells[0] != "plain", pattern, map_key))
         except re.error as error:
             sys.exit(f"{REVIEW.name}:{number}: invalid regular expression: {error}")
     return decisions
@@ -138,8 +142,14 @@ def rows(schema: Json, models: Models, review: list[Decision], used: set[int]) -
     type_name = schema["typeName"]
     read_only, write_only = listed(schema, "readOnlyProperties"), listed(schema, "writeOnlyProperties")
     identifier, sensitive = listed(schema, "primaryIdentifier"), sensitive_names(schema, models)
-    # Only a line with this exact type adds an input, which spares the walk through huge ones, such as dashboards.
-    adds = any(it.is_secret and type_name in it.pattern.pattern for it in review)
+    for it in review:
+        if it.map_key and it.map_key.type == type_name and it.map_key.path.split("/")[0] in schema["properties"]:
+            used.add(it.line)
+            yield it.map_key
+    # Most inputs are not searched, which spares the walk through huge ones, such as dashboards.
+    adds = any(it.is_secret and type_name in it.pattern.pattern for it in review) or any(
+        CREDENTIAL_NAME.search(key(name)) for name in re.findall(r'"(\w+)": \{', json.dumps(schema))
+    )
     outputs = {path[0] for path in read_only if path}
     tops = {name: node for name, node in schema.get("properties", {}).items() if adds or name in outputs}
     for path in sorted(set(strings(schema, {"properties": tops}))):
@@ -149,8 +159,11 @@ def rows(schema: Json, models: Models, review: list[Decision], used: set[int]) -
         name, source = key(plain[-1]), ""
         if is_within(plain, read_only):
             source = "sensitive" if name in sensitive else "name" if CREDENTIAL_NAME.search(name) else ""
+        elif CREDENTIAL_NAME.search(name):
+            source = "input"
         subject = f"{type_name} {'/'.join(path)}"
-        decision = next((it for it in review if it.is_secret != bool(source) and it.pattern.fullmatch(subject)), None)
+        changes = (it for it in review if (source in ("", "input") if it.is_secret else source))
+        decision = next((it for it in changes if it.pattern.fullmatch(subject)), None)
         if decision:
             used.add(decision.line)
             source = "review" if decision.is_secret else ""

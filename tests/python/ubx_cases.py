@@ -192,6 +192,12 @@ def other_user() -> None:
     assert status(shared, TOKEN, OTHER_USER, name) == status(address, path=name)
     assert status(shared, path=name) == "UNAUTHENTICATED"
 
+    plugin, info = lumi[:1], "/pulumirpc.ResourceProvider/GetPluginInfo"
+    address = f"127.0.0.1:{start(plugin)[1]}"
+    assert (status(address, path=info), status(address, user=OTHER_USER, path=info)) == ("OK", "PERMISSION_DENIED")
+    opened = f"127.0.0.1:{start(plugin, PULUMI_PLUGIN_LISTEN_ADDRESS='127.0.0.1')[1]}"
+    assert status(opened, user=OTHER_USER, path=info) == "OK"
+
 
 def socket_and_token() -> None:
     Path("ir.json").write_text('{"stack_name": "s", "resources": []}')

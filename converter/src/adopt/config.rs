@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use metadata::view::Resource as Native;
+use provider::model::detector::Detector;
 use provider::model::place::{Object, Place};
 use value::{Map, Value};
 
@@ -12,7 +13,6 @@ use super::parameters::is_masked;
 use super::patch::WithheldInput;
 use super::survey::qualified;
 use super::unknowns::Unknowns;
-use crate::secrets::{self, Detector};
 use crate::template::{Expr, ExprKind, Parameter, Resource, Stack};
 use crate::translate::{Keys, find_property, without_hash};
 use crate::withheld::{self, Record, Values, Withheld};
@@ -116,7 +116,7 @@ fn learned(parameter: &Parameter, stack: &Stack, all: &HashMap<String, Unknowns>
 
 /// Returns the text of a value, unless AWS has masked it.
 fn text(value: &Value) -> Option<String> {
-    comparable(value).filter(|text| !secrets::is_masked(text))
+    comparable(value).filter(|text| !crate::masks::is_masked(text))
 }
 
 /// Returns the text of each key that the program reads. `record` has the keys of its variables.

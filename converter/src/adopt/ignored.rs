@@ -38,6 +38,11 @@ fn children<'v>(path: &PropertyPath, value: &'v Value, key: &str) -> Vec<(Proper
     }
 }
 
+/// Whether a program may ignore a top-level input, or a part of it.
+pub(crate) fn may_be_ignored(type_name: &str, input: &str) -> bool {
+    rows().any(|[name, pattern, ..]| name == type_name && pattern.split(['.', '[']).next() == Some(input))
+}
+
 fn rows() -> impl Iterator<Item = [&'static str; 4]> {
     TABLE.lines().filter_map(|line| line.split('\t').collect::<Vec<_>>().try_into().ok())
 }

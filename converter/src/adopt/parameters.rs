@@ -3,13 +3,14 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use provider::model::detector;
+
 use super::deployed::Deployed;
 use super::unknowns::Unknowns;
 use crate::commands;
 use crate::diagnostic::{Diagnostic, Diagnostics, warning};
 use crate::document::edit;
 use crate::document::{Kind, Node, is_number};
-use crate::secrets;
 use crate::template::{self, Expr, ExprKind, Parameter, Stack};
 use crate::translate::Keys;
 use crate::withheld::Values;
@@ -93,7 +94,7 @@ pub(super) fn parse(root: &Deployed, diagnostics: &mut Diagnostics) -> Stack {
 fn is_doubtful(parameter: &Parameter, value: &String, root: &Deployed) -> bool {
     let is_in_template = parameter.default.as_ref() == Some(value) || parameter.allowed_values.contains(value);
     let is_exempt = is_in_template || parameter.is_ssm_name || is_unset(parameter, Some(value));
-    !is_exempt && !root.has_in_an_id(value) && secrets::is_doubtful(&parameter.name, value)
+    !is_exempt && !root.has_in_an_id(value) && detector::is_doubtful(&parameter.name, value)
 }
 
 /// Whether CloudFormation has returned asterisks for the value of a parameter.

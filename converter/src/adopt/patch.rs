@@ -184,7 +184,7 @@ impl Patch<'_, '_> {
         let new = &match new.unsecret().as_str() {
             _ if old.contains_secret() => Value::secret(new.unsecret().clone()),
             // Unless the release's template has the deployed value, the release would write today's.
-            Some(text) if has_lookup && !crate::secrets::is_credential(last_key(path), text) => text.into(),
+            Some(text) if has_lookup && !provider::model::detector::is_credential(last_key(path), text) => text.into(),
             _ => new.clone(),
         };
         self.note(path.clone(), Some((old, expr)), Some(new));

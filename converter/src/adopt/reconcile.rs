@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use provider::adopted::Adopted;
 use provider::lifecycle::Settings;
+use provider::model::detector::{self, Detector};
 use provider::model::place::{Object, Shape};
 use value::{Map, PropertyPath, Segment, Value};
 
@@ -19,7 +20,6 @@ use super::survey::{Finding, Found, Survey, instance_name, logical_id, qualified
 use super::unknowns::Unknowns;
 use super::{Import, checked, config, ignored, inputs, literal};
 use crate::diagnostic::Location;
-use crate::secrets::{self, Detector};
 use crate::template::{ExprKind, Resource, Stack, Template};
 use crate::translate::{self, CUSTOM_RESOURCE};
 use crate::withheld::Withheld;
@@ -186,7 +186,7 @@ impl Reconciler<'_> {
         live.retain(|name, _| program.contains_key(name));
         // The items of a list may be in another order.
         let is_in_map = |path: &PropertyPath| path.segments().iter().all(|it| matches!(it, Segment::Key(_)));
-        for path in secrets::omitted_masks(&live, &program).into_iter().filter(is_in_map) {
+        for path in crate::masks::omitted_masks(&live, &program).into_iter().filter(is_in_map) {
             let difference = Difference { path, actual: MASK.to_owned(), declared: NOTHING.to_owned() };
             resource.comments.push(difference.comment());
             differences.push(difference);
@@ -209,9 +209,10 @@ impl Reconciler<'_> {
 
         let region = context.scope.deployed.description.account().region;
         let live = config::marked_read(native, &found.live, &inputs, context.scope.deployed);
-        let state = Adopted::resource(native, inputs, live, &region);
+        let state = Adopted::resource(native, inputs, live, &region)
+            .without_secret_inputs(|name| ignored::may_be_ignored(native.cfn_type(), name));
         self.add_import(native.token(), name, Some((&found.read.identifier, state)), context);
-        if secrets::is_in_identifier(native, &found.read.identifier, &found.live) {
+        if detector::is_in_identifier(native, &found.read.identifier, &found.live) {
             // The state must have the id, but the project's files need not.
             self.result.public_ids.retain(|id| *id != found.read.identifier);
             if let Some(entry) = self.result.entries.last_mut() {

@@ -2,10 +2,9 @@
 
 use metadata::view::{Property, Resource};
 use provider::model::convert;
+use provider::model::detector;
 use serde_json::Value as Json;
 use value::Map;
-
-use crate::secrets;
 
 /// It stands for an identifier that contains a credential.
 pub(super) const SECRET_ID: &str = "[secret]";
@@ -87,7 +86,7 @@ impl Found {
     }
 
     pub fn has_secret_id(&self) -> bool {
-        secrets::is_in_identifier(self.resource, &self.identifier, &self.live())
+        detector::is_in_identifier(self.resource, &self.identifier, &self.live())
     }
 
     /// Returns the resource's own ARN.
@@ -99,7 +98,7 @@ impl Found {
 
 /// Whether the type and the identifier alone show that the identifier contains a credential.
 pub(super) fn is_secret(type_name: &str, identifier: &str) -> bool {
-    generated::resource_by_cfn(type_name).is_some_and(|it| secrets::is_in_identifier(it, identifier, &Map::new()))
+    generated::resource_by_cfn(type_name).is_some_and(|it| detector::is_in_identifier(it, identifier, &Map::new()))
 }
 
 pub(super) fn tags_property(resource: Resource) -> Option<Property> {

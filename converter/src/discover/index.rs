@@ -10,10 +10,10 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use metadata::view::{Property, Resource, Type};
+use provider::model::detector::is_credential_name;
 use value::{Map, Value};
 
 use super::found::{is_own, stem};
-use crate::secrets::is_credential_name;
 
 /// The services whose names can contain `/`, so that `role/app` is not the resource in `role/app/admin`.
 const PATH_SERVICES: [&str; 7] = ["ecr", "events", "iam", "kms", "logs", "secretsmanager", "ssm"];

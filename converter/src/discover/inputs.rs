@@ -2,6 +2,7 @@
 
 use metadata::view::{Resource, Type};
 use provider::lifecycle::Settings;
+use provider::model::detector::{Detector, is_credential_name};
 use provider::model::place::{Object, Place, Shape};
 use provider::model::requests::CheckFailure;
 use serde_json::Value as Json;
@@ -10,7 +11,6 @@ use value::{Map, PropertyPath, Segment, Unknown, Value};
 use super::found::Found;
 use super::{defaults, derived, expressible};
 use crate::adopt::checked;
-use crate::secrets::{self, Detector, is_credential_name};
 
 /// Whether a string stands for another resource of the program.
 pub(super) type IsReference<'a> = &'a dyn Fn(&str) -> bool;
@@ -83,7 +83,7 @@ fn attempt(found: &Found, model: &Json, is_reference: IsReference<'_>) -> (Input
     mark_secrets(resource, &mut program, is_reference);
     program.values_mut().for_each(forget_masked);
     require(&mut program, Object::of(resource));
-    let mut masked = secrets::omitted_masks(&values, &program);
+    let mut masked = crate::masks::omitted_masks(&values, &program);
     masked.retain(|path| is_input(resource, path));
 
     // A password that the user adds before the first `up` counts as applied.
@@ -102,7 +102,7 @@ fn attempt(found: &Found, model: &Json, is_reference: IsReference<'_>) -> (Input
 
 /// A URL with a masked password is not a value to store, so the user must supply it.
 fn forget_masked(value: &mut Value) {
-    if value.is_secret() && value.unsecret().as_str().is_some_and(secrets::is_masked) {
+    if value.is_secret() && value.unsecret().as_str().is_some_and(crate::masks::is_masked) {
         *value = Unknown::String.into();
     }
     value.each_child_mut(forget_masked);

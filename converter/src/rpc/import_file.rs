@@ -18,7 +18,8 @@ const RISK: &str = "Pulumi saves the secrets of a failed or declined import in s
 pub(super) fn keep_out_of_git(imports: &[Import], diagnostics: &mut Diagnostics) {
     let mut properties = imports.iter().flat_map(|import| import.inputs.iter().chain(import.outputs.iter()));
     // The provider's own keys, such as its copy of the inputs, are secret in every state.
-    if !properties.any(|(name, value)| !name.starts_with("__") && value.contains_secret()) {
+    if !properties.any(|(name, value)| if name.starts_with("__") { value.unsecret() } else { value }.contains_secret())
+    {
         return;
     }
 

@@ -1,13 +1,13 @@
 //! Translates written values together with the schema, so that typed properties are renamed but other keys are not.
 
 use metadata::view::{Properties, Type};
+use provider::model::detector;
 
 use super::lists::without_null_entries;
 use super::program::Translator;
 use super::shape::{Shape, find_property};
 use crate::diagnostic::{Location, suggest, warning};
 use crate::pcl::{Body, Declaration, Term};
-use crate::secrets;
 use crate::template::{Condition, Expr, ExprKind};
 
 impl<'a> Translator<'a> {
@@ -178,7 +178,7 @@ impl<'a> Translator<'a> {
 
     /// Warns about a credential that the template has as text.
     fn check_literal(&mut self, key: &str, value: &Expr) {
-        let is_credential = |text| secrets::is_credential(key, text) || secrets::has_labeled(text, &|_| false);
+        let is_credential = |text| detector::is_credential(key, text) || detector::has_labeled(text, &|_| false);
         if matches!(&value.kind, ExprKind::String(text) if is_credential(text)) {
             let message = format!("the template's `{key}` looks like a credential, and the program repeats it");
             self.diagnostics.report(warning(

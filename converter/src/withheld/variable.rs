@@ -2,9 +2,8 @@
 
 use std::collections::HashMap;
 
+use provider::model::detector;
 use value::{Map, PropertyPath, Segment, Value};
-
-use crate::secrets;
 
 const MAX_LABEL_LENGTH: usize = 64;
 
@@ -70,7 +69,7 @@ impl Walk {
     }
 
     fn member(&mut self, key: &str, object: Option<&Value>) {
-        self.label = if secrets::is_value(key) { object.and_then(name_of).map(str::to_owned) } else { None };
+        self.label = if detector::is_value(key) { object.and_then(name_of).map(str::to_owned) } else { None };
         self.name = self.label.clone().unwrap_or_else(|| key.to_owned());
         if let Some(label) = &self.label {
             self.items.pop_if(|item| item == label);
@@ -102,7 +101,7 @@ impl Walk {
 
 /// Returns the `name` of an object, or else a member such as `headerName`.
 fn name_of(object: &Value) -> Option<&str> {
-    let labels = object.as_object()?.iter().filter(|(key, _)| secrets::is_label(key));
+    let labels = object.as_object()?.iter().filter(|(key, _)| detector::is_label(key));
     let (_, label) = labels.min_by_key(|(key, _)| !["name", "key"].iter().any(|it| key.eq_ignore_ascii_case(it)))?;
     label.as_str().filter(|text| is_usable(text))
 }

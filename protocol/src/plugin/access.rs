@@ -10,7 +10,7 @@ use tokio::net::TcpStream;
 use tonic::Status;
 use tonic::codegen::http::{HeaderMap, header};
 
-use super::listen::{Listener, Stream};
+use super::listen::{ADDRESS_VARIABLE, Listener, Stream};
 
 /// Nothing limits the rate of guesses, so a token must be long.
 const MIN_TOKEN_BYTES: usize = 16;
@@ -23,13 +23,20 @@ pub struct Access(Rule);
 #[derive(Clone)]
 enum Rule {
     Anyone,
-    Owner { token_variable: &'static str },
+    Owner {
+        token_variable: &'static str,
+    },
+    /// The owner, or anyone if the system does not name callers. Pulumi's protocol has no token to fall back on.
+    Plugin,
     Token(Arc<str>),
     Reject(Status),
 }
 
 impl Access {
     pub(super) const ANYONE: Self = Self(Rule::Anyone);
+
+    /// For a plugin's loopback port: accepts only the user of this process, if the system names the users of callers.
+    pub const PLUGIN: Self = Self(Rule::Plugin);
 
     /// With a token, accepts the calls that carry it. Without one, accepts the user of this process or, over TCP
     /// on systems other than Linux, any loopback caller.
@@ -75,6 +82,15 @@ impl Access {
 
     /// Returns the rule for the calls of one connection.
     pub(super) async fn of_connection(self, stream: &Stream) -> Self {
+        if let (Rule::Plugin, Stream::Tcp(stream)) = (&self.0, stream) {
+            return match is_tcp_owner(stream).await || !names_callers(stream).await {
+                true => Self::ANYONE,
+                false => Self(Rule::Reject(Status::permission_denied(format!(
+                    "this plugin accepts only calls from the user who started it; to accept others, start it with \
+                     {ADDRESS_VARIABLE}=127.0.0.1"
+                )))),
+            };
+        }
         let Rule::Owner { token_variable } = self.0 else { return self };
         let is_owner = match stream {
             Stream::Tcp(stream) => is_tcp_owner(stream).await,
@@ -96,7 +112,7 @@ impl Access {
             Rule::Anyone => Ok(()),
             Rule::Token(token) if bearer(headers).is_some_and(|sent| sent.ct_eq(token.as_bytes()).into()) => Ok(()),
             Rule::Reject(status) => Err(status.clone()),
-            Rule::Token(_) | Rule::Owner { .. } => Err(Status::unauthenticated(
+            Rule::Token(_) | Rule::Owner { .. } | Rule::Plugin => Err(Status::unauthenticated(
                 "the token is missing or incorrect; send the server's token as `authorization: Bearer TOKEN`",
             )),
         }
@@ -116,6 +132,13 @@ async fn is_tcp_owner(stream: &TcpStream) -> bool {
     let user = tokio::task::spawn_blocking(move || socket_table::user_of(caller, server)).await.ok().flatten();
     // If the caller has reset the connection, the row may belong to a later one from the same port.
     user.is_some() && user == own_user() && stream.peer_addr().is_ok()
+}
+
+/// Judged by the listener, because a caller can hide its own row by closing the socket after it has sent a request.
+async fn names_callers(stream: &TcpStream) -> bool {
+    let Ok(server) = stream.local_addr() else { return true };
+    own_user().is_some()
+        && tokio::task::spawn_blocking(move || socket_table::lists_listener(server)).await.unwrap_or(true)
 }
 
 /// Removes the differences between an IPv4 address and its IPv6 notation, which dual-stack clients use.

@@ -34,12 +34,15 @@ pub fn main<S: GrpcService>(program: &str, start: impl FnOnce(Plugin) -> S) -> E
 }
 
 /// Like [`main`], for a plugin that has removed its own flags from the command line.
+#[allow(clippy::disallowed_methods, reason = "this is the edge of every plugin program")]
 pub fn main_with_arguments<S: GrpcService>(
     program: &str,
     arguments: impl IntoIterator<Item = String>,
     start: impl FnOnce(Plugin) -> S,
 ) -> ExitCode {
-    main_with_access(program, arguments, Access::ANYONE, start)
+    // The engine may then be in another container or on another machine.
+    let has_address = env::var_os(ADDRESS_VARIABLE).is_some_and(|address| !address.is_empty());
+    main_with_access(program, arguments, if has_address { Access::ANYONE } else { Access::PLUGIN }, start)
 }
 
 /// Like [`main_with_arguments`], but restricts callers with [`Access::new`] and the token in `token_variable`.

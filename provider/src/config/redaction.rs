@@ -2,7 +2,7 @@
 
 use value::{Map, Value};
 
-use super::{check, protection, region};
+use super::{check, keys, protection, region};
 use crate::diagnostics::redact::{self, Secrets};
 use crate::model::requests::CheckFailure;
 
@@ -19,6 +19,22 @@ const CONNECTION: [&str; 8] = [
 ];
 /// A shorter value, such as the session name `pulumi`, is also a word of unrelated messages.
 const MIN_LATER_LENGTH: usize = 8;
+
+/// The settings that have a credential, as secrets. The default provider gets them as the stack's configuration has them.
+pub(crate) fn credentials(settings: &Map) -> Map {
+    let has_field = |value: &Value| {
+        let is_credential =
+            |name: &String| ["externalId", "webIdentityToken"].iter().any(|it| keys::is_spelling(name, it));
+        value.any(&|part| part.as_object().is_some_and(|fields| fields.keys().any(is_credential)))
+    };
+    let is_credential = |(key, value): &(&String, &Value)| match (key.as_str(), value.as_str()) {
+        ("secretKey" | "token", text) => text.is_some_and(|text| !text.is_empty()),
+        _ if !key.starts_with("assumeRole") => false,
+        (_, Some(text)) => redact::document(text).is_some_and(|it| has_field(&value::json::from_json(&it))),
+        (_, None) => has_field(value),
+    };
+    settings.iter().filter(is_credential).map(|(key, value)| (key.clone(), Value::secret(value.clone()))).collect()
+}
 
 /// The secrets to redact from the messages of Configure and `doctor`.
 pub(crate) fn secrets(settings: &Map) -> Secrets {

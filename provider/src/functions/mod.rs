@@ -16,6 +16,7 @@ use crate::resources::{custom, extension, object};
 
 use arguments::Arguments;
 pub(crate) use permissions::actions_by_operation;
+pub(crate) use results::SecretResults;
 
 mod arguments;
 mod cidr;
@@ -26,6 +27,7 @@ mod getter;
 mod images;
 mod lookups;
 mod permissions;
+mod results;
 
 /// The clients and type tables that functions use.
 pub(crate) struct Context<'a> {
@@ -33,6 +35,7 @@ pub(crate) struct Context<'a> {
     pub services: &'a Services,
     pub cloud: &'a AwsCloud,
     pub flags: &'a ProviderFlags,
+    pub secret_results: &'a SecretResults,
     pub resource_by_token: fn(&str) -> Option<Resource>,
     pub resource_by_cfn_type: fn(&str) -> Option<Resource>,
     pub schema: fn(&str) -> Option<String>,
@@ -110,6 +113,7 @@ impl Function {
             return Ok(Map::new());
         }
         let result = self.call(Arguments(arguments), context).await?;
+        context.secret_results.learn(&result);
         Ok(match arguments.values().any(Value::contains_secret) {
             true => result.into_iter().map(|(name, value)| (name, Value::secret(value.into_unsecret()))).collect(),
             false => result,
@@ -138,7 +142,8 @@ impl Function {
             Self::GetUrlSuffix => outputs([("urlSuffix", partition.dns_suffix.into())]),
             Self::ImportValue => outputs([("value", lookups::export(arguments, context).await?)]),
             Self::ListFiles => {
-                let files = object::list_files(arguments.required_string("path")?).await;
+                let files =
+                    object::list_files(arguments.required_string("path")?, arguments.boolean("includePrivate")?).await;
                 outputs([("files", files.map_err(Failure::invalid_argument)?.into_iter().map(Value::from).collect())])
             }
             Self::Getter(resource) => getter::get(resource, arguments, context).await?,

@@ -1,4 +1,5 @@
-//! Check: removes unset values, adds a generated name and default tags, and validates the result. It does not call AWS.
+//! Check: removes unset values, adds a generated name and default tags, validates the result and marks its credentials.
+//! It does not call AWS.
 
 use value::Map;
 
@@ -11,6 +12,7 @@ use crate::inputs::validate::{Given, Schema, Validation, size};
 use crate::model::names::NameRule;
 use crate::model::resource_type::ResourceType;
 use crate::model::{nulls, tags};
+use crate::state::credentials;
 
 /// A region that does not offer a type.
 #[derive(Debug, Clone, Copy)]
@@ -158,6 +160,7 @@ fn check_inputs(
         warnings.insert(0, regions::not_offered(resource_type.cfn_type(), region, offered_in));
     }
 
+    credentials::mark_inputs(resource_type.resource, &mut news);
     failures.sort_by(|one, other| (&one.property, &one.reason).cmp(&(&other.property, &other.reason)));
     Ok(CheckResult { inputs: news, failures, warnings, findings })
 }

@@ -1,7 +1,7 @@
 //! Diff: compares new inputs with the state. It does not call AWS.
 
 use std::cell::LazyCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use metadata::view::Resource;
 use value::{PropertyPath, Value};
@@ -25,10 +25,17 @@ impl Lifecycle<'_> {
     /// Compares new inputs with the checkpoint, or else with the engine's old inputs, or else with the outputs that the
     /// program mentions.
     pub fn diff(self, request: &DiffRequest) -> DiffResult {
+        let mut result = self.diff_inputs(request);
+        if self.has_drift_note(&request.olds) {
+            self.report_drift_note(request, self.kind(request), &mut result);
+        }
+        result
+    }
+
+    fn diff_inputs(self, request: &DiffRequest) -> DiffResult {
         let resource_type = self.resource_type;
         let resource = resource_type.resource;
-        let has_new_entries = self.has_new_entries(request);
-        let has_drifted = self.has_new_immutable_drift(request) || has_new_entries;
+        let has_drifted = self.has_new_immutable_drift(request);
         if StoredState::is_current(&request.olds, &request.news) {
             let warnings = self.misspelled_paths(request);
             return DiffResult { record_only: has_drifted, warnings, ..DiffResult::default() };
@@ -79,6 +86,7 @@ impl Lifecycle<'_> {
 
         DiffResult {
             detailed: plan.detailed,
+            outputs: BTreeMap::new(),
             record_only: plan.record_only || has_drifted,
             replaces: plan.replaces.into_iter().collect(),
             delete_before_replace: deletes_first,

@@ -1,6 +1,7 @@
 //! The resource lifecycle over plain values. [`Lifecycle`] is its only entry point, with one module per operation.
 
 pub mod advice;
+mod alarm;
 mod call;
 mod check;
 mod converge;
@@ -12,7 +13,6 @@ mod failed_write;
 mod immutable_drift;
 pub(crate) mod list;
 mod missing;
-mod new_entries;
 mod order;
 mod read;
 mod second_attempt;

@@ -44,7 +44,7 @@ impl Lifecycle<'_> {
         }
         let call = operation(resource_type.resource, Operation::Read, &urn, timeout, None);
         let found = match state.inputs() {
-            Some(_) => refresh(self, state, &call, &urn, id, cloud).await?,
+            Some(_) => refresh(self, state, inputs.as_ref(), &call, &urn, id, cloud).await?,
             None => import(resource_type, state, &call, &id, self.schema().as_deref(), cloud).await?,
         };
         let Some(Found { id, state, not_read }) = found else { return Ok(None) };
@@ -108,6 +108,7 @@ async fn import(
 async fn refresh(
     lifecycle: Lifecycle<'_>,
     mut state: StoredState,
+    engine_inputs: Option<&Map>,
     call: &cloud_control::Operation<'_>,
     urn: &Urn,
     id: String,
@@ -185,7 +186,8 @@ async fn refresh(
     }
 
     lifecycle.note_immutable_drift(call.urn, &id, &state, &live);
-    lifecycle.note_new_entries(call.urn, &id, &state, &live);
+    let program = engine_inputs.or(state.inputs());
+    let note = program.and_then(|program| lifecycle.drift_note(&id, &state, program, &live));
     let earlier = state.shared_outputs();
     let (state, refreshed, kept) = state.refreshed(live);
 
@@ -204,7 +206,7 @@ async fn refresh(
     if refreshed.rules_ended {
         cloud.warn(call.urn, &report::ended(resource)).await;
     }
-    Ok(Some(Found::new(id, state)))
+    Ok(Some(Found::new(id, state.with_note(note))))
 }
 
 /// Returns the primary identifier and the live model under SDK names.

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 use metadata::view::{Operation, Resource};
 use tokio::time::Instant;
-use value::Map;
+use value::{Map, Value};
 
 use super::advice::held_stack::{self, Unfinished};
 use super::advice::refused_update::Attempt;
@@ -22,7 +22,7 @@ use super::sides::Sides;
 use super::unreadable::ReadFallback;
 use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, failed_write, operation, order, unconvertible};
 use crate::aws::cloud_control::ending::Ending;
-use crate::aws::cloud_control::{self, CloudControl, CloudError, CloudErrorKind, Model, UpdateFailure};
+use crate::aws::cloud_control::{self, CloudControl, CloudError, CloudErrorKind, Model, UpdateFailure, tap};
 use crate::change::patch::verify::PatchError;
 use crate::change::patch::{self, Decision, Intent, Preserved, Refusal, Restored, Retry, Stop};
 use crate::change::plan::{Plan, ignore};
@@ -30,14 +30,14 @@ use crate::change::{obstacles, predict};
 use crate::compare::transforms::report;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
-use crate::diagnostics::redact::Secrets;
+use crate::diagnostics::redact::{self, Secrets};
 use crate::inputs::autoname::origin::NameOrigin;
 use crate::inputs::validate::Schema;
 use crate::lifecycle::advice;
-use crate::model::convert;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::status::FailedStatus;
+use crate::model::{convert, detector};
 use crate::state::stored::{Creation, StoredState, Write};
 use crate::state::unapplied::Unapplied;
 use crate::state::{self, checkpoint, unlisted};
@@ -67,7 +67,8 @@ impl Lifecycle<'_> {
             &request.ignore_changes,
         )
         .for_update();
-        let plan = sides.plan();
+        let mut plan = sides.plan();
+        plan.record_only |= self.has_drift_note(&request.olds);
 
         // A patch omits create-only changes, so a caller that disregards Diff would get a success without them. The preview
         // of a skipped dependent has no Diff to obey, and Diff plans nothing for a current state.
@@ -91,13 +92,22 @@ impl Lifecycle<'_> {
             cloud.warn(request.urn.as_str(), &warning).await;
         }
         if request.preview {
-            return Ok(preview(resource_type, &sides, &plan));
+            let outputs = sides.state.outputs();
+            let changes = self.unaccepted(&request.id, &sides.state, &sides.news, outputs, &sides.ignore_changes);
+            let accepted = (!changes.is_empty()).then(|| sides.state.clone().without_changes(&changes, outputs));
+            return Ok(preview(
+                resource_type,
+                accepted.as_ref().map_or(outputs, StoredState::outputs).clone(),
+                &sides,
+                &plan,
+            ));
         }
 
         advice::check_recorded_id(resource, &request.id)?;
         let secrets = Secrets::of([&*sides.news, &request.olds].into_iter().chain(&request.old_inputs));
         let schema = self.schema();
         let updater = Updater {
+            lifecycle: self,
             resource_type,
             request: &request,
             schema: schema.as_deref(),
@@ -128,12 +138,16 @@ impl Lifecycle<'_> {
         let (old_inputs, name) = (request.old_inputs.as_ref(), self.name_origin(urn, news));
         let sides = Sides::new(self.resource_type, urn, &request.olds, old_inputs, news, name, &request.ignore_changes);
         let plan = sides.plan();
-        plan.detailed.is_empty() && !plan.record_only && !sides.state.is_unsettled()
+        plan.detailed.is_empty()
+            && !plan.record_only
+            && !sides.state.is_unsettled()
+            && !self.has_drift_note(&request.olds)
     }
 }
 
 /// One update of one resource.
 struct Updater<'a, T> {
+    lifecycle: Lifecycle<'a>,
     resource_type: ResourceType,
     request: &'a UpdateRequest,
     schema: Option<&'a Schema>,
@@ -279,10 +293,25 @@ impl<T: CloudControl> Updater<'_, T> {
         {
             self.cloud.warn(self.calls.update.urn, &advice::failed_status::stays_failed(&status)).await;
         }
+        let updated = self.without_unaccepted(updated, &live).await;
         let Some(message) = failure else { return Ok(updated.serialize()) };
         let inputs = updated.inputs().cloned().unwrap_or_default();
         Err(Failure::InitFailed { id: self.request.id.clone(), properties: updated.serialize(), inputs, message }
             .into())
+    }
+
+    /// Keeps the changes of others in the read `before` the write for the drift job.
+    async fn without_unaccepted(&self, updated: StoredState, before: &Map) -> StoredState {
+        let (Sides { state, news, ignore_changes, .. }, request) = (self.sides, self.request);
+        let changes = self.lifecycle.unaccepted(&request.id, state, news, before, ignore_changes);
+        // Diff has warned of a note, and a new entry has a warning of its own.
+        if !changes.values.is_empty()
+            && !self.lifecycle.has_drift_note(&request.olds)
+            && let Some(warning) = advice::drift::unaccepted(&changes, &request.urn)
+        {
+            self.cloud.warn(self.calls.update.urn, &warning).await;
+        }
+        updated.without_changes(&changes, before)
     }
 
     /// Also returns the request's token if it is not known to have ended.
@@ -409,7 +438,15 @@ impl<T: CloudControl> Updater<'_, T> {
         for read in &mut reads {
             inputs().for_each(|inputs| state::secrets::mark(inputs, read, Object::of(self.resource_type)));
         }
-        Secrets::of(inputs().chain([&self.request.olds]).chain(&reads))
+        // The detector marks a whole text, of which AWS may quote only the credential.
+        let mut texts = BTreeSet::new();
+        reads.iter().flat_map(Map::values).for_each(|value| redact::collect(value, false, &mut texts));
+        let words = texts.iter().flat_map(|text| detector::random_words(text, &|_| false));
+        reads.push(Map::from([(String::new(), words.map(Value::secret).collect())]));
+
+        let secrets = Secrets::of(inputs().chain([&self.request.olds]).chain(&reads));
+        tap::record_secrets(&secrets);
+        secrets
     }
 
     fn stopped(&self, reason: &Stop) -> Failure {
@@ -486,7 +523,9 @@ impl<T: CloudControl> Updater<'_, T> {
 
         let changed = model.filter(|after| after != base);
         // A read that shows no change may be stale, and it never shows write-only values.
-        if changed.is_none() && !unsettled && !(error.accepted && state.must_remember(write)) {
+        let must_remember = error.accepted && state.must_remember(write);
+        // Without a partial state, the changes that this run's refresh has stored would stay accepted.
+        if changed.is_none() && !unsettled && !must_remember && !self.lifecycle.has_drift_note(&self.request.olds) {
             return Err(advice::to_failure(&error, message));
         }
         let after = self.live(changed.as_ref().unwrap_or(base)).unwrap_or_else(|_| write.live.clone());
@@ -494,8 +533,7 @@ impl<T: CloudControl> Updater<'_, T> {
     }
 }
 
-fn preview(resource_type: ResourceType, sides: &Sides<'_>, plan: &Plan) -> Map {
-    let mut outputs = sides.state.outputs().clone();
+fn preview(resource_type: ResourceType, mut outputs: Map, sides: &Sides<'_>, plan: &Plan) -> Map {
     // An update that only corrects the state changes nothing in AWS, so its dependents must not see unknown outputs.
     if plan.detailed.is_empty() && (plan.record_only || sides.adoption.is_some()) && !sides.state.is_unsettled() {
         outputs = state::outputs_of(resource_type, outputs, Map::clone(&sides.news));

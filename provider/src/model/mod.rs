@@ -2,6 +2,7 @@
 
 pub(crate) mod containers;
 pub mod convert;
+pub mod detector;
 pub(crate) mod dynamic_type;
 pub(crate) mod existence;
 pub(crate) mod ignore_changes;
@@ -20,4 +21,5 @@ pub(crate) mod substitutions;
 pub mod tags;
 pub mod union;
 pub(crate) mod updates;
+pub(crate) mod watched;
 pub(crate) mod writes;

@@ -176,6 +176,8 @@ pub struct DiffRequest {
 pub struct DiffResult {
     /// The changes, by Pulumi property path.
     pub detailed: std::collections::BTreeMap<String, ChangeKind>,
+    /// In the Diff of a refresh, the changes that only the outputs show.
+    pub outputs: std::collections::BTreeMap<String, ChangeKind>,
     /// The state needs an update that `detailed` does not show, such as a change of secretness.
     pub record_only: bool,
     /// Top-level names of the properties that force a replacement.

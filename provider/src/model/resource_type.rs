@@ -34,3 +34,8 @@ impl Deref for ResourceType {
 pub(crate) fn is_extension(token: &str) -> bool {
     token.ends_with(":ExtensionResource")
 }
+
+/// Whether a type token is that of a generated type of this package, which the built-in tables cover.
+pub(crate) fn is_built_in(token: &str) -> bool {
+    token.starts_with("aws-native:") && !is_extension(token)
+}

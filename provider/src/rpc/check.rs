@@ -47,6 +47,7 @@ impl Provider {
         let is_import = annotations::unmark_import_inputs(&mut check.news);
         listed::unmark(&mut check.news);
         run.questions.note_activity();
+        run.secret_results.mark(&mut check.news);
         // The Delete of `lumirpc` carries no state, so there the input stays unknown.
         let force_destroy = (!self.is_lumi).then(|| ForceDestroy::take(kind, &mut check.news));
         ForceDestroy::take(kind, &mut check.olds);

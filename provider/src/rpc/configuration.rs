@@ -49,7 +49,7 @@ impl Provider {
             let folder = journal::location::folder(&self.variables);
             self.run().refreshed.get_or_init(|| Claims::refreshed_so_far(folder.as_deref(), &engine));
         }
-        let mut added = Map::new();
+        let mut added = redaction::credentials(&news);
         added.extend(olds.get(config::FORMER_REGION).map(|former| (config::FORMER_REGION.to_owned(), former.clone())));
         let copy = urn.as_ref().and_then(|urn| protection::to_store(urn, &olds, &stack_json));
         added.extend(copy.map(|copy| (protection::KEY.to_owned(), copy)));

@@ -15,12 +15,19 @@ use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::state::secrets::map_keys;
 
-/// Encodes the result of Diff. All paths are input paths.
+/// Encodes the result of Diff.
 pub(super) fn result(result: &DiffResult) -> DiffResponse {
-    DiffResponse {
-        stables: result.stables.clone(),
-        ..response(&result.detailed, &result.replaces, result.record_only, result.delete_before_replace)
+    let is_changed = result.record_only || !result.outputs.is_empty();
+    let mut response = response(&result.detailed, &result.replaces, is_changed, result.delete_before_replace);
+    for (path, change) in &result.outputs {
+        let diff = PropertyDiff { kind: kind(*change).into(), input_diff: false };
+        response.detailed_diff.entry(path.clone()).or_insert(diff);
+        if let Err(at) = response.diffs.binary_search(&top_level(path)) {
+            response.diffs.insert(at, top_level(path));
+        }
+        response.has_detailed_diff = true;
     }
+    DiffResponse { stables: result.stables.clone(), ..response }
 }
 
 /// Reports a change under a key of a secret map as a change of the map, because the engine prints every path.

@@ -8,7 +8,7 @@ use crate::functions::{Context, Function};
 
 impl Provider {
     pub(super) async fn invoke_function(&self, request: pb::InvokeRequest) -> Result<pb::InvokeResponse, Status> {
-        let configured = self.configured()?;
+        let (run, configured) = (self.run(), self.configured()?);
         let function = Function::find(&request.tok, |token| self.resource(token));
         let function = function.ok_or_else(|| self.unknown_token("function", &request.tok))?;
         let arguments = decode::field(&request.args, decode::INPUTS, "malformed arguments")?;
@@ -17,6 +17,7 @@ impl Provider {
             services: &configured.home.services,
             cloud: &configured.home.cloud,
             flags: &configured.journal.flags,
+            secret_results: &run.secret_results,
             resource_by_token: self.catalog.resource,
             resource_by_cfn_type: self.resource_by_cfn_type,
             schema: self.knowledge.schema,

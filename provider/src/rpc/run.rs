@@ -14,6 +14,7 @@ use crate::aws::cloud_control::notices::Once;
 use crate::aws::journal::claims::Fact;
 use crate::aws::journal::{location, warned};
 use crate::config::FormerRegions;
+use crate::functions::SecretResults;
 use crate::inputs::composite_ids::KnownIds;
 use crate::lifecycle::list::Sessions;
 use crate::packages::Packages;
@@ -39,6 +40,7 @@ pub(super) struct Run {
     pub(super) list_sessions: Sessions,
     pub(super) unimported: Unimported,
     pub(super) questions: Questions,
+    pub(super) secret_results: SecretResults,
     /// Set by Attach: this process then stands for every plugin instance that the engine needs.
     pub(super) is_attached: AtomicBool,
     /// See [`crate::process::engine::Features`].

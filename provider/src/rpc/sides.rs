@@ -26,7 +26,7 @@ impl Sides {
         let options = kind.input_decoding();
         let mut olds = decode::field(olds, options, MALFORMED_STATE)?;
         let mut news = decode::field(news, options, "failed to parse inputs for update")?;
-        imports::unmark(&mut news);
+        let is_import = imports::unmark(&mut news);
         let force_destroy = ForceDestroy::take(kind, &mut news);
         let mut old_inputs = match checkpoint::inputs(&olds) {
             // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
@@ -38,6 +38,9 @@ impl Sides {
             ForceDestroy::take(kind, inputs);
         }
         let annotations = imports::take_annotations(kind, &mut olds, old_inputs.as_mut());
+        if is_import {
+            imports::restore_secrets(&annotations, &olds, &mut news);
+        }
         imports::assume_program_values(&annotations, &mut olds, &news);
         Ok(Self { olds, old_inputs, news, annotations, force_destroy })
     }

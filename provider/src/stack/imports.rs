@@ -13,6 +13,7 @@ use crate::process::clock;
 use crate::resources::Kind;
 use crate::state::checkpoint;
 use crate::state::stored::annotations::{self, Annotations, Takeover};
+use crate::state::stored::first_program;
 use crate::state::stored::listed::{self, Lists};
 
 /// Whether a Read has neither a checkpoint nor inputs.
@@ -26,9 +27,18 @@ pub(crate) fn reads_entry(read: &ReadRequest) -> bool {
 }
 
 /// Removes the marks from the new inputs of a Diff. After a refresh, those are the engine's stored inputs.
-pub(crate) fn unmark(news: &mut Map) {
-    annotations::unmark_import_inputs(news);
+///
+/// Returns whether they are those of an import.
+pub(crate) fn unmark(news: &mut Map) -> bool {
     listed::unmark(news);
+    annotations::unmark_import_inputs(news)
+}
+
+/// Completes the inputs that the converter has supplied.
+pub(crate) fn restore_secrets(annotations: &Annotations, outputs: &Map, inputs: &mut Map) {
+    if let Some(Takeover::Converted(_)) = annotations.takeover {
+        first_program::restore_secrets(inputs, outputs);
+    }
 }
 
 /// Whether [`take_annotations`] needs the engine's inputs to complete the checkpoint of a converted resource, or to
@@ -44,6 +54,7 @@ pub(crate) fn take_annotations(kind: Kind, outputs: &mut Map, inputs: Option<&mu
     let Some(inputs) = inputs else { return taken };
     let listed = listed::unmark(inputs);
     if annotations::unmark_import_inputs(inputs) {
+        restore_secrets(&taken, outputs, inputs);
         return taken;
     }
     // A program has run since the import, and the engine has its inputs.

@@ -1,10 +1,16 @@
-//! Marks the credentials that AWS generates, which no program has had an occasion to mark.
+//! Marks the credentials that a type is known to have: those that AWS generates, and those that a program has left plain.
 //!
 //! Names match regardless of case, so the paths apply to SDK values, to an `ExtensionResource` and to logged models.
 
+use std::sync::LazyLock;
+
+use metadata::view::{Resource, Type};
 use value::{Map, Value};
 
 use super::secrets::wrap;
+use crate::model::detector;
+use crate::model::place::{Object, Shape};
+use crate::model::resource_type::is_built_in;
 
 const TABLE: &str = include_str!("../../../cf-schemas/semantics/credentials.tsv");
 
@@ -18,23 +24,76 @@ pub(crate) fn mark(type_name: &str, properties: &mut Map) {
     paths(type_name).for_each(|path| mark_member(properties, path));
 }
 
+/// Marks a program's credentials: those of the table, and the other declared strings that are named like one.
+pub(crate) fn mark_inputs(resource: Resource, inputs: &mut Map) {
+    mark(resource.cfn_type(), inputs);
+    let has_name = |members: &Map| members.keys().any(|name| detector::is_credential_name(name));
+    if has_name(inputs) || inputs.values().any(|input| input.any(&|part| part.as_object().is_some_and(has_name))) {
+        mark_named(inputs, Object::of(resource), is_built_in(resource.token()));
+    }
+}
+
+/// The table has every readable credential of a built-in type, and lacks the harmless inputs with such a name.
+fn mark_named(members: &mut Map, object: Object, has_table: bool) {
+    for (name, value) in members {
+        let (Some(_), place) = object.member(name) else { continue };
+        match (place.shape(value), &mut *value) {
+            (Shape::Declared(object), Value::Object(members)) => mark_named(members, object, has_table),
+            (Shape::Items(element), Value::Array(items)) => {
+                for item in items {
+                    if let (Shape::Declared(object), Value::Object(members)) = (element.shape(item), item) {
+                        mark_named(members, object, has_table);
+                    }
+                }
+            }
+            (_, Value::String(_)) if matches!(place.ty, Type::Enum(_)) || (has_table && !place.is_write_only()) => {}
+            (_, Value::String(text)) if detector::is_named_credential(name, text) => wrap(value),
+            _ => {}
+        }
+    }
+}
+
+/// Removes what AWS may have generated from an import's inputs. Pulumi prints those, and no program needs such a value.
+pub(super) fn omit_generated(cfn_type: &str, inputs: &mut Map) {
+    fn remove(members: &mut Map, path: &str) {
+        let Some((name, rest)) = path.split_once('/') else {
+            return members.retain(|key, _| !key.eq_ignore_ascii_case(path));
+        };
+        for (_, value) in members.iter_mut().filter(|(key, _)| key.eq_ignore_ascii_case(name)) {
+            match (value, rest.strip_prefix("*/")) {
+                (Value::Array(items), Some(rest)) => {
+                    items.iter_mut().filter_map(Value::as_object_mut).for_each(|item| remove(item, rest));
+                }
+                (Value::Object(members), None) => remove(members, rest),
+                _ => {}
+            }
+        }
+    }
+    rows().filter(|row| row.is_generated && row.cfn_type == cfn_type).for_each(|row| remove(inputs, row.path));
+}
+
 struct Row {
     cfn_type: &'static str,
     /// CloudFormation names, and `*` for the elements of a list.
     path: &'static str,
+    is_generated: bool,
 }
 
-fn rows() -> impl Iterator<Item = Row> {
-    TABLE.lines().filter(|line| !line.starts_with('#')).filter_map(|line| {
-        let mut cells = line.split('\t');
-        Some(Row { cfn_type: cells.next()?, path: cells.next()? })
-    })
+fn rows() -> impl Iterator<Item = &'static Row> {
+    static ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
+        let row = |line: &'static str| {
+            let mut cells = line.split('\t');
+            Some(Row { cfn_type: cells.next()?, path: cells.next()?, is_generated: cells.next()? != "input" })
+        };
+        TABLE.lines().filter(|line| !line.starts_with('#')).filter_map(row).collect()
+    });
+    ROWS.iter()
 }
 
 /// Compares the service and the resource, as in `AWS::IVS::StreamKey` and `aws-native:ivs:StreamKey`.
 fn is_same_type(one: &str, other: &str) -> bool {
-    let mut others = other.rsplit(':').filter(|part| !part.is_empty());
-    one.rsplit("::").take(2).all(|part| others.next().is_some_and(|other| other.eq_ignore_ascii_case(part)))
+    let [mut parts, mut others] = [one, other].map(|name| name.rsplit(':').filter(|part| !part.is_empty()));
+    (0..2).all(|_| parts.next().zip(others.next()).is_some_and(|(part, other)| other.eq_ignore_ascii_case(part)))
 }
 
 fn mark_member(members: &mut Map, path: &str) {

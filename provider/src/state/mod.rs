@@ -25,6 +25,7 @@ pub mod import;
 pub mod interrupted_update;
 pub(crate) mod last_write;
 pub(crate) mod masks;
+pub(crate) mod omitted;
 pub(crate) mod origins;
 pub(crate) mod outline;
 pub(crate) mod reads;
@@ -35,7 +36,10 @@ pub(crate) mod stored;
 pub(crate) mod unapplied;
 mod unapplied_writes;
 pub(crate) mod unlisted;
+mod unmarked;
 pub mod write_only;
+
+use std::collections::BTreeSet;
 
 use serde_json::Value as Json;
 use value::{Map, Value};
@@ -62,6 +66,9 @@ pub fn outputs_of(resource_type: impl Into<ResourceType>, mut live: Map, mut inp
     let resource_type = resource_type.into();
     complete_read(&mut inputs, &mut live, resource_type);
     credentials::mark(resource_type.cfn_type(), &mut live);
+    let (earlier, guarded) = (&Map::new(), &BTreeSet::new());
+    unmarked::Known { resource: resource_type.resource, inputs: &inputs, earlier, guarded }
+        .mark_new(&mut live, |_| true);
     checkpoint::put(&mut live, inputs);
     live
 }
@@ -74,6 +81,7 @@ fn complete_read(inputs: &mut Map, live: &mut Map, resource_type: ResourceType) 
     write_only::carry(inputs, live, object);
     secrets::mark(inputs, live, object);
     echoes::mark(resource_type.cfn_type(), inputs, live);
+    unmarked::mark_copies(resource_type.resource, inputs, live);
 }
 
 /// Whether a value is an empty list, object or string, which services omit.

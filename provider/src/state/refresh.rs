@@ -18,7 +18,8 @@ use value::{Map, Value};
 
 use super::element_matching::owned;
 use super::import::{is_placeholder, project_value, stand_in};
-use super::secrets::{loses_a_secret, mark_value, secret_if};
+use super::secrets::mark_value;
+use super::unmarked::mark_beside;
 use super::{is_empty, write_only};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::{By, Fallback, Pairs, has_another_key};
@@ -48,7 +49,7 @@ pub struct Refreshed {
     pub rules_ended: bool,
 }
 
-/// Refreshes `inputs` from `live`. `returned` holds the values that earlier reads had or should have had.
+/// Refreshes `inputs` from `live`, which must have its secret marks. `returned` holds the values that earlier reads had or should have had.
 pub fn refresh(resource_type: impl Into<ResourceType>, inputs: &Map, live: &Map, returned: &Map) -> Refreshed {
     let resource_type = resource_type.into();
     let observed = |name: &str| Observed { live: present(live.get(name)), returned: present(returned.get(name)) };
@@ -109,7 +110,12 @@ fn value(
         // Unwrap the outer secret to preserve the inner marks.
         return differing(input.unsecret(), live, observed.returned.map(Value::unsecret), place, at).map(Value::secret);
     }
-    differing(input, live, observed.returned.map(Value::unsecret), place, at)
+    let mut refreshed = differing(input, live, observed.returned.map(Value::unsecret), place, at)?;
+    // The read is marked as a whole, because any part of it may be the input's secret.
+    if live.is_secret() {
+        mark_beside(input, &mut refreshed, place);
+    }
+    Some(refreshed)
 }
 
 /// Whether AWS has returned a KMS alias in `input` as it was written, and no longer does. The comparison takes any key
@@ -196,8 +202,6 @@ fn differing(input: &Value, live: &Value, returned: Option<&Value>, place: Place
         }
         (Value::Object(inner), Value::Object(actual), Shape::Entries(entries)) => {
             let visible = |key: &str| place.shows(key);
-            // A missing secret may have moved to another key.
-            let lost_a_secret = loses_a_secret(inner, actual);
             let mut refreshed = Map::new();
             for (key, member) in actual.iter().filter(|(key, member)| visible(key) && !member.is_null()) {
                 let place = entries.entry(key);
@@ -206,7 +210,7 @@ fn differing(input: &Value, live: &Value, returned: Option<&Value>, place: Place
                         let returned = returned.and_then(|returned| present(returned.get(key)));
                         value(own, Observed { live: Some(member), returned }, place, None, at.key(key))
                     }
-                    None => project_value(member, place).map(|added| secret_if(lost_a_secret, added)),
+                    None => project_value(member, place),
                 };
                 if let Some(member) = member {
                     refreshed.insert(key.clone(), member);
@@ -277,7 +281,6 @@ fn list(
         order.sort_by_key(|index| (input_to_live.first_index(*index).unwrap_or(usize::MAX), *index));
     }
 
-    let lost_a_secret = loses_a_secret_element(items, &actual, element, at);
     let refreshed = order.into_iter().map(|index| {
         let refreshed = match input_to_live.first_index(index).filter(|own| !items[*own].is_null()) {
             Some(own) => {
@@ -291,17 +294,7 @@ fn list(
             }
             None => project_value(&actual[index], element),
         };
-        let refreshed = refreshed.unwrap_or_else(|| stand_in(&actual[index]));
-        // Any element could be the modified secret one.
-        secret_if(lost_a_secret && !refreshed.contains_secret(), refreshed)
+        refreshed.unwrap_or_else(|| stand_in(&actual[index]))
     });
     refreshed.collect()
-}
-
-/// Whether an element that contains a secret has no reliable match. Position alone is not reliable.
-fn loses_a_secret_element(items: &[Value], actual: &[Value], element: Place, at: InputPath<'_>) -> bool {
-    items.iter().any(Value::contains_secret) && {
-        let pairs = Pairs::of(items, actual, (element, at), By::Key);
-        pairs.iter().any(|(item, partner)| partner.is_none() && item.contains_secret())
-    }
 }

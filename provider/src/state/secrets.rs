@@ -5,20 +5,16 @@ use std::collections::BTreeSet;
 use metadata::view::Type;
 use value::{Map, Value};
 
-use super::write_only::is_all_write_only;
 use crate::compare::encodings::are_encodings;
 use crate::compare::hints;
 use crate::compare::pairing::{By, Pairs};
 use crate::diagnostics::redact;
 use crate::model::place::{Object, Place, Shape, present};
-use crate::state_keys;
 
 /// Marks the values in `live` whose inputs are secret.
 ///
 /// If a secret cannot be located, because the shape differs or a list element has no clear match, its container is
-/// marked. A secret missing from its key may have moved, so new map entries (except ignored tags) and undeclared
-/// properties are marked, and in a nested object also new objects and lists. So is AWS's copy of a secret in another
-/// encoding.
+/// marked. So is AWS's copy of a secret in another encoding. `unmarked` has the secrets that have moved elsewhere.
 pub fn mark(inputs: &Map, live: &mut Map, object: Object) {
     for (name, input) in inputs {
         if let Some(actual) = live.get_mut(name) {
@@ -28,7 +24,6 @@ pub fn mark(inputs: &Map, live: &mut Map, object: Object) {
             mark_other_encoding(name, inputs, live);
         }
     }
-    mark_new_keys(inputs, live, |name, _| object.properties.get(name).is_none());
 }
 
 /// Marks the copy of the secret input `name`. A program that sets both encodings decides for each of them.
@@ -53,28 +48,6 @@ pub(crate) fn map_keys(properties: &Map, object: Object) -> Map {
     Map::from([(String::new(), keys.into())])
 }
 
-/// Marks the new keys that satisfy `may_move` if a secret is missing from its key.
-fn mark_new_keys(inputs: &Map, live: &mut Map, may_move: impl Fn(&str, &Value) -> bool) {
-    if loses_a_secret(inputs, live) {
-        let added =
-            live.iter_mut().filter(|(key, actual)| present(inputs.get(*key)).is_none() && may_move(key, actual));
-        added.filter(|(_, actual)| !actual.is_null()).for_each(|(_, actual)| wrap(actual));
-    }
-}
-
-/// Whether the inputs have a secret under a key that `live` does not have.
-pub(super) fn loses_a_secret(inputs: &Map, live: &Map) -> bool {
-    // `inputs` may be stored outputs, whose checkpoint is never in a live model.
-    let mut inputs = inputs.iter().filter(|(key, _)| !state_keys::is_envelope(key));
-    inputs.any(|(key, input)| present(live.get(key)).is_none() && input.contains_secret())
-}
-
-/// Whether an input has a secret that a read should return. A write-only one is always absent.
-fn has_readable_secret(input: &Value, place: Place) -> bool {
-    !is_all_write_only(input, place)
-        && (input.is_secret() || place.parts(input).any(|(part, place)| has_readable_secret(part, place)))
-}
-
 /// [`mark`] for one value.
 pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
     if live.is_null() || !input.contains_secret() {
@@ -89,21 +62,13 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
     }
 
     match (input, &mut *live, place.shape(input)) {
-        (Value::Object(members), Value::Object(actual), Shape::Declared(object)) => {
-            mark(members, actual, object);
-            // Someone may have nested the secret, as by negating a firewall's statement.
-            let mut lost = members.iter().filter(|(name, _)| present(actual.get(*name)).is_none());
-            if lost.any(|(name, member)| has_readable_secret(member, object.member(name).1)) {
-                mark_new_keys(members, actual, |_, new| matches!(new, Value::Object(_) | Value::Array(_)));
-            }
-        }
+        (Value::Object(members), Value::Object(actual), Shape::Declared(object)) => mark(members, actual, object),
         (Value::Object(members), Value::Object(actual), Shape::Entries(entries)) => {
             for (key, member) in members {
                 if let Some(actual) = actual.get_mut(key) {
                     mark_value(member, actual, entries.entry(key));
                 }
             }
-            mark_new_keys(members, actual, |key, _| place.shows(key));
         }
         (Value::Array(items), Value::Array(actual), Shape::Items(element)) => {
             let found = Pairs::of(items, actual, element, By::Key).into_second_indexes();

@@ -2,8 +2,8 @@
 
 use value::{Map, PropertyPath, Value};
 
-use super::unlisted::is_named_like_a_credential;
 use crate::compare::pairing::{By, Pairs};
+use crate::model::detector::mentions_credential;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, unsecret_mut};
 
@@ -96,7 +96,7 @@ pub(crate) fn has_write_only_secret(members: &Map, shape: Shape) -> bool {
     members.iter().any(|(name, value): (&String, &Value)| {
         shape.part(name).is_some_and(|place| place.is_write_only() && !place.marks.covered(Mark::CreateOnly))
             && !value.is_null()
-            && (value.contains_secret() || is_named_like_a_credential(name))
+            && (value.contains_secret() || mentions_credential(name))
     })
 }
 
@@ -111,7 +111,7 @@ pub(crate) fn empty_credentials(members: &Map, object: Object, parent: &Property
                 paths.extend(empty_credentials(members, object, &parent.join(name.as_str())));
             }
             (Value::String(text), _) if text.is_empty() && property.required() && place.is_write_only() => {
-                paths.extend(is_named_like_a_credential(name).then(|| parent.join(name.as_str()).to_string()));
+                paths.extend(mentions_credential(name).then(|| parent.join(name.as_str()).to_string()));
             }
             _ => {}
         }

@@ -105,7 +105,7 @@ async fn missing_physical_id_falls_back_and_response_objects_are_deleted() {
 
 #[tokio::test]
 async fn no_echo_data_and_echoed_secrets_are_secret() {
-    let data = json!({"Url": "db://app:hunter2hunter2@host", "Host": "host"});
+    let data = json!({"Url": "db://app:hunter2hunter2@host", "Host": "host", "ApiToken": "summer"});
     let reactions = [true, false].map(|no_echo| {
         Reaction::Upload(vec![json!({"Status": "SUCCESS", "NoEcho": no_echo, "Data": data}).to_string()])
     });
@@ -114,7 +114,7 @@ async fn no_echo_data_and_echoed_secrets_are_secret() {
     assert_eq!((&state["data"], &state["noEcho"]), (&secret(data.clone()), &json!(true)));
     assert_eq!(
         custom.create(&inputs("f")).await.unwrap().state["data"],
-        json!({"Url": secret(data["Url"].clone()), "Host": "host"})
+        json!({"Url": secret(data["Url"].clone()), "Host": "host", "ApiToken": secret("summer")})
     );
 }
 

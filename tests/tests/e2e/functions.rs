@@ -70,6 +70,10 @@ async fn secure_strings_and_results_of_secret_arguments_are_secret() {
         provider.invoke("index:getSsmParameterList", json!({"name": "list"})).await.unwrap()["value"],
         json!(["a", "b"])
     );
+    // The SDKs' plain functions remove the mark.
+    let inputs = json!({"type": "String", "value": "db://hunter2hunter2", "description": "visible"});
+    let checked = provider.resource("ssm:Parameter").check(&json!({}), &inputs).await.unwrap();
+    assert_eq!((&checked["value"], &checked["description"]), (&secret("db://hunter2hunter2"), &json!("visible")));
     let log = provider.0.log().unwrap();
     assert!(log.contains("getSsmParameterString") && !log.contains("hunter2"), "{log}");
 }

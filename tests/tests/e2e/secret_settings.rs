@@ -67,6 +67,25 @@ async fn secret_settings_are_redacted_in_every_message() {
 }
 
 #[tokio::test]
+async fn check_config_marks_credentials_and_its_log_has_no_values() {
+    let mut provider = unconfigured(&closed_url().unwrap()).await;
+    let role = json!({"roleArn": ROLE, "externalId": "canary"}).to_string();
+    let settings =
+        json!({"accessKey": "id", "secretKey": "canary", "assumeRole": role, "defaultTags": {"tags": {"a": "canary"}}});
+    let check = rpc::CheckRequest { news: Some(structure(&settings)), ..Default::default() };
+    let inputs = provider.client.check_config(check).await.unwrap().into_inner().inputs.unwrap();
+    let inputs = protocol::codec::decode(&inputs, protocol::codec::DecodeOptions::KEEP).unwrap();
+    let marked = inputs.iter().filter(|(_, value)| value.is_secret()).map(|(key, _)| key);
+    assert_eq!(Vec::from_iter(marked), ["assumeRole", "secretKey"]);
+
+    let diff =
+        rpc::DiffRequest { olds: Some(structure(&settings)), news: Some(structure(&settings)), ..Default::default() };
+    provider.client.diff_config(diff).await.unwrap();
+    let log = provider.log().unwrap();
+    assert!(log.contains("DiffConfig") && log.contains("defaultTags") && !log.contains("canary"), "{log}");
+}
+
+#[tokio::test]
 async fn keys_of_secret_maps_stay_out_of_failures_plans_and_errors() {
     let (_cloud, provider) = Provider::on_emulator(json!({"strictValidation": true})).await;
     let parameter = provider.resource("ssm:Parameter");
@@ -99,6 +118,23 @@ mod slow {
         for output in [explicit, sandbox.run(&["preview"]).unwrap().all()] {
             assert!(output.contains("the value is not an ARN") && !output.contains("canary"), "{output}");
         }
+    }
+
+    #[test]
+    fn failed_function_does_not_quote_its_secret_argument_and_a_plain_key_is_encrypted() {
+        let cloud = Cloud::start().unwrap();
+        let program = "name: p\nruntime: yaml\nresources:\n  queue: {type: 'aws-native:sqs:Queue'}\n";
+        let sandbox = Sandbox::of_text(program, cloud.url()).unwrap();
+        sandbox.configure("aws-native:accessKey", "test", false).unwrap();
+        sandbox.succeed(&["config", "set", "--plaintext", "aws-native:secretKey", "canary"]).unwrap();
+        sandbox.up().unwrap();
+        assert!(!sandbox.export().unwrap().to_string().contains("canary"));
+        sandbox.succeed(&["up", "--yes", "--skip-preview", "--refresh", "--expect-no-changes"]).unwrap();
+
+        let call = "{function: 'aws-native:getSsmParameterString', arguments: {name: {fn::secret: {fn::fromBase64: Y2FuYXJ5}}}}";
+        sandbox.write_program(&format!("{program}variables:\n  value: {{fn::invoke: {call}}}\n")).unwrap();
+        let output = sandbox.run(&["preview"]).unwrap().all();
+        assert!(output.contains("parameter '[secret]' does not exist") && !output.contains("canary"), "{output}");
     }
 
     #[test]

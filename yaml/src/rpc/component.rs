@@ -26,7 +26,12 @@ pub(super) async fn serve(
         Ok(provider) => {
             let listener = plugin::listen::bind(None).await.map_err(|cause| Status::unavailable(cause.to_string()))?;
             let port = Output::Stdout(format!("{}\n", listener.local_addr()?.port()).into());
-            let server = tokio::spawn(plugin::serve(listener, plugin::resource_provider(provider), stop.clone()));
+            let server = tokio::spawn(plugin::serve_restricted(
+                listener.into(),
+                plugin::Access::PLUGIN,
+                plugin::resource_provider(provider),
+                stop.clone(),
+            ));
             let stop_on_drop = stop.drop_guard();
             let exit = async move {
                 let _stop_on_drop = stop_on_drop;

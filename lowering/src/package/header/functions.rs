@@ -145,7 +145,10 @@ fn get_permissions() -> (String, FunctionSpec) {
 }
 
 fn list_files() -> (String, FunctionSpec) {
-    let inputs = [("path", TypeSpec::String, "The folder, relative to the program.")];
+    let inputs = [
+        ("includePrivate", TypeSpec::Boolean, "Whether to list `.git` and the names that start with `.env` too."),
+        ("path", TypeSpec::String, "The folder, relative to the program."),
+    ];
     let outputs =
         [("files", TypeSpec::array(TypeSpec::String), "The sorted paths below the folder, separated by `/`.")];
     let spec = FunctionSpec {

@@ -72,6 +72,11 @@ impl Secrets {
         Self { matcher: Some(Arc::new(matcher)), scalars: found }
     }
 
+    /// The secrets that are not booleans.
+    pub(crate) fn strings(&self) -> impl Iterator<Item = &String> {
+        self.scalars.iter().filter(|text| !matches!(text.as_str(), "true" | "false"))
+    }
+
     /// Redacts secret scalars of any length, and secrets embedded in strings.
     #[must_use]
     pub fn hide_json(&self, document: &Json) -> Json {

@@ -30,6 +30,7 @@ pub(super) mod beyond_update;
 pub(super) mod changed_lists;
 pub(crate) mod collision;
 pub(crate) mod data;
+pub(super) mod drift;
 pub(super) mod failed_status;
 pub(crate) mod held_stack;
 pub(super) mod hidden;

@@ -18,8 +18,9 @@ pub(in crate::lifecycle) fn new_entries(state: &StoredState, earlier: &Map) -> O
         format!(
             "AWS has new items that this resource does not list inline, {}.\n  \
              Updates preserve them. They are expected if a separate resource or an AWS service manages them, and \
-             then need no action.\n  \
-             Otherwise delete them in AWS.",
+             otherwise you can delete them in AWS.\n  \
+             `pulumi up --refresh` accepts only the rules and policies of this stack's own resources, and \
+             `pulumi refresh` accepts all.",
             lists.join("; ")
         )
     })

@@ -132,7 +132,7 @@ impl SharedList {
 
     /// Whether a digest of the entry's key could not give away an address or another secret.
     pub(crate) fn has_public_key(&self, entry: &Value) -> bool {
-        !self.ip_permission && self.secret.is_empty() && !self.has_secret_key(entry)
+        !self.secret.iter().any(|path| self.key.contains(path)) && !self.has_secret_key(entry)
     }
 
     fn part<'v>(&self, entry: &'v Value, path: &str) -> Cow<'v, str> {

@@ -59,6 +59,13 @@ impl SharedList {
         self.ip_permission || self.cfn_type.starts_with("AWS::IAM::")
     }
 
+    /// Whether a separate resource may have this property of an entry as a secret.
+    pub(crate) fn may_be_secret(&self, name: &str, value: &Value) -> bool {
+        self.secret.iter().any(|it| it.eq_ignore_ascii_case(name))
+            && !value.is_null()
+            && !matches!(value.as_str(), Some("" | "0.0.0.0/0" | "::/0"))
+    }
+
     /// Whether the list as a whole, or an object around it, is secret.
     pub(crate) fn is_secret(&self, properties: &Map) -> bool {
         self.along(properties).any(|(value, _)| value.is_secret())

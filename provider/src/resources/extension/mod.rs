@@ -144,6 +144,7 @@ impl Extension {
         };
         Ok(DiffResult {
             detailed: diff.detailed.into_iter().map(nest).collect(),
+            outputs: diff.outputs.into_iter().map(|(path, kind)| (format!("{OUTPUTS}.{path}"), kind)).collect(),
             replaces: is_replacement.then(|| PROPERTIES.to_owned()).into_iter().collect(),
             stables: Vec::new(),
             ..diff

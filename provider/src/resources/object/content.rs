@@ -90,7 +90,9 @@ fn tree_digest(tree: Tree<'_>, layout: Layout, stop: &CancellationToken) -> Resu
 }
 
 /// Returns the sorted paths of the files below a folder. A link counts as its target, as for a file asset.
-pub(crate) async fn list_files(folder: &str) -> Result<Vec<String>, String> {
+///
+/// Such a list usually becomes a public site, so `.git` and `.env*` are in it only on request.
+pub(crate) async fn list_files(folder: &str, includes_private: bool) -> Result<Vec<String>, String> {
     let path = folder.to_owned();
     let task = Task::spawn(move |stop| {
         // A trailing separator keeps a folder named `site.zip` from being read as a zip file.
@@ -98,7 +100,7 @@ pub(crate) async fn list_files(folder: &str) -> Result<Vec<String>, String> {
         if path.is_empty() || !Path::new(&path).is_dir() {
             return Err(format!("{path:?} is not a folder; check the path, which is relative to the program"));
         }
-        let exclude = Patterns::default();
+        let exclude = Patterns::of(if includes_private { &[] } else { &[".git", ".env*"] });
         let rules = Rules { host: Host::NATIVE, layout: Layout::Copied, exclude: &exclude, reach: &Reach::Folder };
         walk::visit(&archive, rules, &mut |file| {
             names.push(file.name);

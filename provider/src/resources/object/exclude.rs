@@ -56,6 +56,16 @@ impl Patterns {
         Ok(Some(Self(lines)))
     }
 
+    /// The provider's own patterns, which are valid.
+    pub(super) fn of(lines: &[&str]) -> Self {
+        Self(lines.iter().filter_map(|line| Line::parse(line, String::new()).ok().flatten()).collect())
+    }
+
+    /// Whether they come from [`Self::of`].
+    pub(super) fn are_own(&self) -> bool {
+        self.0.iter().all(|line| line.place.is_empty())
+    }
+
     pub(super) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

@@ -40,8 +40,8 @@ pub(super) const VARIABLE: &str = "PULUMI_AWS_NATIVE_RPC_LOG";
 /// Keys of the configuration whose values are secret, marked or not.
 const CREDENTIAL_KEYS: [&str; 3] = ["accessKey", "secretKey", "token"];
 
-/// The fields of requests that hold a configuration: those of Configure, CheckConfig and DiffConfig.
-const CONFIGURATION_FIELDS: [&str; 5] = ["args", "variables", "news", "olds", "old_inputs"];
+/// The fields of Configure's request that hold the configuration.
+const CONFIGURATION_FIELDS: [&str; 2] = ["args", "variables"];
 
 /// Writes the RPC log, if enabled.
 #[derive(Clone, Default)]
@@ -151,12 +151,15 @@ impl Line {
         if !seen.said.is_empty() {
             put("log", json!(seen.said));
         }
-        self.log.write(line, matches!(self.method, "CheckConfig" | "DiffConfig" | "Configure"));
+        if matches!(self.method, "CheckConfig" | "DiffConfig") {
+            omit_settings(&mut line);
+        }
+        self.log.write(line, &seen.secrets, self.method == "Configure");
     }
 }
 
 impl Log {
-    fn write(&self, mut line: Json, has_configuration: bool) {
+    fn write(&self, mut line: Json, secrets: &[String], has_configuration: bool) {
         {
             let mut redactor = self.redactor.lock().unwrap_or_else(PoisonError::into_inner);
             if has_configuration {
@@ -165,6 +168,7 @@ impl Log {
             redactor.learn(&line);
             secret_paths::learn_generated_credentials(&line, &mut redactor);
             secret_paths::learn_live_values(&mut line, &mut redactor);
+            secrets.iter().for_each(|secret| redactor.learn_text(secret));
             for part in ["req", "res", "aws", "log"] {
                 if let Some(part) = line.get_mut(part) {
                     redactor.hide(part);
@@ -178,6 +182,14 @@ impl Log {
             Sink::Stderr => std::io::stderr().lock().write_all(text.as_bytes()),
             Sink::File(file) => (&*file).write_all(text.as_bytes()),
         };
+    }
+}
+
+/// Keeps only the names of the settings. The engine sends these calls without secret marks.
+fn omit_settings(line: &mut Json) {
+    for pointer in ["/req/news", "/req/olds", "/req/old_inputs", "/res/ok/inputs"] {
+        let settings = line.pointer_mut(pointer).and_then(Json::as_object_mut).into_iter().flatten();
+        settings.for_each(|(_, value)| *value = "[omitted]".into());
     }
 }
 

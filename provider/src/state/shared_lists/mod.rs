@@ -21,7 +21,7 @@ use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, Key, SharedList};
 use pairing::{Digests, Pairing};
 
-pub(crate) use report::{Finding, Foreign, Reads};
+pub(crate) use report::{Finding, Foreign, NewEntry, Reads};
 
 /// The notes on each shared list of a resource, by path.
 #[derive(Clone, Default)]
@@ -108,6 +108,11 @@ impl Ownership {
         self.0.get(list.path).is_some_and(|notes| notes.verified)
     }
 
+    /// Whether a write of ours has left the entry, which is then the program's.
+    pub(crate) fn holds(&self, entry: &NewEntry) -> bool {
+        self.0.get(entry.list.path).is_some_and(|notes| notes.held.contains(&entry.id))
+    }
+
     pub(crate) fn was_ignored(&self, list: &SharedList) -> bool {
         self.0.get(list.path).is_some_and(|notes| notes.ignored)
     }
@@ -135,16 +140,18 @@ impl Ownership {
 
     /// Marks the properties of foreign entries that their own resources may have as secrets.
     ///
-    /// Only the row's `secret` properties are marked, and not in an import. Any other secret of a separate resource,
-    /// such as an external id in a `RolePolicy`, is in clear in the parent's outputs.
+    /// The parent may be read first or alone, so it cannot know which are. Only the row's `secret` properties are marked,
+    /// and not in an import.
     pub(crate) fn mark_foreign(&self, resource_type: ResourceType, inputs: &Map, live: &mut Map) {
         for list in shared_lists::of(resource_type.cfn_type()).filter(|list| !list.secret.is_empty()) {
-            let Some(compared) = self.compare(list, inputs, live).filter(|_| !list.is_secret(live)) else { continue };
+            if list.is_secret(live) || !has_unlisted_value(list, inputs, live) {
+                continue;
+            }
+            let Some(compared) = self.compare(list, inputs, live) else { continue };
             let (foreign, mut entries) = (compared.pairing.foreign(), compared.live.to_vec());
             for at in &foreign {
                 let members = unsecret_mut(&mut entries[*at]).as_object_mut().into_iter().flatten();
-                let secrets = members.filter(|(name, _)| list.secret.iter().any(|it| it.eq_ignore_ascii_case(name)));
-                secrets.for_each(|(_, member)| wrap(member));
+                members.filter(|(name, value)| list.may_be_secret(name, value)).for_each(|(_, member)| wrap(member));
             }
             if !foreign.is_empty() {
                 list.put(live, &live.clone(), entries.into());
@@ -235,6 +242,18 @@ impl Ownership {
 
     fn notes(&mut self, list: &SharedList) -> &mut Notes {
         self.0.entry(list.path.to_owned()).or_default()
+    }
+}
+
+/// Whether a live entry may have a secret that the inputs lack. This is much cheaper than pairing the entries.
+fn has_unlisted_value(list: &SharedList, inputs: &Map, live: &Map) -> bool {
+    let values = |properties| {
+        let members = list.entries(properties).into_iter().flatten().filter_map(Value::as_object).flatten();
+        members.filter(|(name, value)| list.may_be_secret(name, value)).map(|(_, value)| value)
+    };
+    list.entries(inputs) != list.entries(live) && {
+        let listed: foldhash::HashSet<_> = values(inputs).filter_map(Value::as_str).collect();
+        values(live).any(|value| value.as_str().is_none_or(|text| !listed.contains(text)))
     }
 }
 

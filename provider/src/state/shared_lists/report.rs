@@ -18,6 +18,16 @@ pub(crate) struct Finding {
     pub(crate) entries: Vec<String>,
 }
 
+/// An entry that grants access, and that someone else has added. It has no `Debug`, because its id may be secret.
+pub(crate) struct NewEntry {
+    pub(crate) list: &'static SharedList,
+    /// The list's top-level property.
+    pub(crate) name: String,
+    /// The position in the live read.
+    pub(crate) index: usize,
+    pub(crate) id: String,
+}
+
 /// A kind of foreign entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Foreign {
@@ -61,25 +71,28 @@ impl Ownership {
         findings
     }
 
-    /// The names of the inputs that grant access and have a foreign entry that the earlier read lacked.
-    pub(crate) fn extended_access_lists(
-        &self,
-        resource_type: ResourceType,
-        inputs: &Map,
-        reads: Reads<'_>,
-    ) -> Vec<String> {
-        let mut names = Vec::new();
-        for list in shared_lists::of(resource_type.cfn_type()) {
-            if list.grants_access()
-                && list.is_set(inputs)
-                && let Some(compared) = self.compare(list, inputs, reads.live)
-                && compared.is_extended_since(reads.earlier)
-            {
-                let input_name = inputs.keys().find(|name| name.eq_ignore_ascii_case(list.path));
-                names.extend(input_name.cloned());
+    /// The foreign entries that the earlier read lacked, in the lists that grant access and that the inputs set.
+    pub(crate) fn new_access(&self, resource_type: ResourceType, inputs: &Map, reads: Reads<'_>) -> Vec<NewEntry> {
+        let is_watched = |list: &SharedList| {
+            list.grants_access() && list.is_set(inputs) && list.entries(reads.earlier) != list.entries(reads.live)
+        };
+        let mut entries = Vec::new();
+        for Compared { list, live, pairing, .. } in self.compare_if(resource_type, inputs, reads.live, is_watched) {
+            // An ambiguous match may have taken the new entry for the program's.
+            let own = pairing.certain();
+            let Some(name) = inputs.keys().find(|name| name.eq_ignore_ascii_case(list.path)) else { continue };
+            if own.len() == live.len() {
+                continue;
+            }
+            let earlier_keys = keys_in(list, reads.earlier);
+            let earlier_ids = ids_of(&earlier_keys);
+            for (index, key) in pairing.live.iter().enumerate() {
+                if !own.contains(&index) && !earlier_ids.contains(key.id()) && has_data(&live[index]) {
+                    entries.push(NewEntry { list, name: name.clone(), index, id: key.id().to_owned() });
+                }
             }
         }
-        names
+        entries
     }
 
     /// The imported entries that the program omits and that stay.
@@ -181,17 +194,6 @@ impl Compared<'_> {
         } else {
             Some(Foreign::New)
         }
-    }
-
-    /// Whether a live entry that the read `earlier` lacked may be foreign.
-    fn is_extended_since(&self, earlier: &Map) -> bool {
-        let earlier_keys = keys_in(self.list, earlier);
-        let earlier_ids = ids_of(&earlier_keys);
-        let is_new = |at: usize| !earlier_ids.contains(self.pairing.live[at].id()) && has_data(&self.live[at]);
-
-        // An ambiguous match may have taken the new entry for the program's.
-        let own = self.pairing.certain();
-        (0..self.live.len()).any(|at| !own.contains(&at) && is_new(at))
     }
 
     /// The indexes of the listed entries that `news` lacks.

@@ -13,7 +13,7 @@ use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::shared_lists::Ownership;
 use crate::state::unlisted::{self, Unlisted, Versions};
-use crate::state::{credentials, expected, formats, immutable, masks, secrets, unapplied_writes};
+use crate::state::{expected, formats, immutable, masks, secrets, unapplied_writes};
 
 /// The reads so far, with respect to the stored inputs.
 pub(crate) struct Evidence {
@@ -191,23 +191,5 @@ impl StoredState {
             return self.outputs.clone();
         }
         self.returned(&self.outputs)
-    }
-
-    /// Gives a read the masked values and the secret marks that the state knows, and marks its credentials.
-    pub(crate) fn marked(&self, mut live: Map) -> Map {
-        if let Some(inputs) = &self.inputs {
-            masks::fill(inputs, &mut live, self.object());
-            self.ownership.mark_foreign(self.resource_type, inputs, &mut live);
-        }
-        self.with_secret_marks(live)
-    }
-
-    pub(crate) fn with_secret_marks(&self, mut live: Map) -> Map {
-        secrets::mark(&self.outputs, &mut live, self.object());
-        credentials::mark(self.resource_type.cfn_type(), &mut live);
-        if let Some(sent) = &self.pending.sent {
-            sent.mark(&mut live);
-        }
-        live
     }
 }

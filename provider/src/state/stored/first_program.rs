@@ -71,6 +71,34 @@ impl AssumedPaths {
     }
 }
 
+/// Removes the secrets from the inputs that the converter supplies, because `pulumi import` prints those.
+pub(crate) fn omit_secrets(inputs: &mut Map, is_kept: impl Fn(&str) -> bool) -> AssumedPaths {
+    fn forget(value: &mut Value) {
+        if value.is_secret() {
+            *value = value::Unknown::String.into();
+        }
+        value.each_child_mut(forget);
+    }
+    inputs.iter_mut().filter(|(name, _)| !is_kept(name)).for_each(|(_, input)| forget(input));
+    AssumedPaths::take(inputs)
+}
+
+/// Undoes [`omit_secrets`] with the checkpoint in `outputs`.
+pub(crate) fn restore_secrets(inputs: &mut Map, outputs: &Map) {
+    let Some(recorded) = checkpoint::inputs(outputs) else { return };
+    let omitted = omit_secrets(&mut recorded.clone(), |_| false);
+    let (recorded, mut restored) = (Value::from(recorded.clone()), Value::from(std::mem::take(inputs)));
+    for path in omitted.0 {
+        if let (None, Some(value)) = (find(&restored, path.segments()), find(&recorded, path.segments())) {
+            // If the parent has another type by now, the value stays a difference.
+            let _ = path.set(&mut restored, value);
+        }
+    }
+    if let Value::Object(restored) = restored {
+        *inputs = restored;
+    }
+}
+
 /// The value at a path, which is secret if a container around it is.
 fn find(value: &Value, path: &[Segment]) -> Option<Value> {
     let found = match path.split_first() {

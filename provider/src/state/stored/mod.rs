@@ -15,11 +15,13 @@ mod extended;
 pub(crate) mod first_program;
 pub(crate) mod listed;
 pub(crate) mod logged;
+mod marks;
 mod originals;
 mod suppressed_edits;
 #[cfg(test)]
 mod tests;
 mod transitions;
+pub(crate) mod unaccepted;
 mod unsent;
 
 use std::collections::BTreeSet;
@@ -30,13 +32,13 @@ use super::last_write::LastWrite;
 use super::origins::{Cause, Origins};
 use super::outline::Outline;
 use super::shared_lists::{Finding, Foreign, Ownership, Reads};
-use super::{credentials, echoes, immutable, secrets, unapplied_writes};
+use super::{credentials, echoes, immutable, secrets, unapplied_writes, unmarked};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists;
 use crate::state_keys::{
-    CREATED, DEFAULT_TAGS, EXPECTED, FOREIGN, IGNORED, IMPORTED, INPUTS, LAST_WRITE, ORIGINALS, PENDING, SHARED,
-    UNCLAIMED, UNSENT, WRITTEN,
+    CREATED, DEFAULT_TAGS, DRIFT, EXPECTED, FOREIGN, GUARDED, IGNORED, IMPORTED, INPUTS, LAST_WRITE, ORIGINALS,
+    PENDING, SHARED, UNCLAIMED, UNSENT, WRITTEN,
 };
 
 pub(crate) use ambiguous::{Ambiguous, Earlier};
@@ -80,6 +82,10 @@ pub(crate) struct StoredState {
     unsent: Option<BTreeSet<String>>,
     /// See [`originals`].
     originals: Map,
+    /// The inputs in which the last program had a secret. Those that still have one in `inputs` may be missing.
+    guarded: BTreeSet<String>,
+    /// See [`unaccepted`]. Every read drops it.
+    note: Option<Value>,
     /// Unix milliseconds. Of two states with one identifier, the later create owns the resource.
     created_at: Option<f64>,
     /// The keys of the immutable tags that came from `defaultTags`. `None` if the create did not record them.
@@ -142,6 +148,8 @@ impl StoredState {
         let default_tags = outputs.remove(DEFAULT_TAGS).as_ref().and_then(strings);
         let unapplied = outputs.remove(IGNORED).as_ref().and_then(strings).into_iter().flatten().collect();
         let originals = into_map(outputs.remove(ORIGINALS).map(Value::into_unsecret)).unwrap_or_default();
+        let guarded = outputs.remove(GUARDED).as_ref().and_then(strings).unwrap_or_default();
+        let note = outputs.remove(DRIFT).map(Value::into_unsecret);
         let is_written = is_set(outputs.remove(WRITTEN));
         let ownership = outputs.remove(SHARED).as_ref().map(Ownership::parse).unwrap_or_default();
         let unwritten = outputs.remove(FOREIGN).map_or(Origins::Foreign, |stored| Origins::parse(stored.unsecret()));
@@ -178,6 +186,8 @@ impl StoredState {
                 .filter(|names| !names.is_empty())
                 .or_else(|| is_set(unsent).then(BTreeSet::new)),
             originals,
+            guarded,
+            note,
             created_at: created.as_ref().and_then(Value::as_number),
             default_tags,
             ownership,
@@ -199,6 +209,8 @@ impl StoredState {
             pending,
             unsent,
             originals,
+            mut guarded,
+            note,
             created_at,
             default_tags,
             ownership,
@@ -214,8 +226,11 @@ impl StoredState {
         // The paths can include the keys of a secret map.
         let is_secret = unwritten != Origins::Filled && outputs.values().any(Value::contains_secret);
         let has_secret_path = unapplied_writes::enters_a_secret(&unapplied, &inputs);
+        guarded.retain(|name| !unmarked::has_secret(resource_type.resource, &inputs, name));
 
         let reserved = [
+            (DRIFT, note.map(Value::secret)),
+            (GUARDED, (!guarded.is_empty()).then(|| guarded.into_iter().map(Value::from).collect())),
             (IMPORTED, flag(is_imported && !resource_type.write_only().is_empty())),
             (UNCLAIMED, flag(origin == Origin::Import)),
             (

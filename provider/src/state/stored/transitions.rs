@@ -23,7 +23,9 @@ use crate::state::outline::Outline;
 use crate::state::reads::value_at;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::shared_lists::Ownership;
-use crate::state::{complete_read, echoes, expected, immutable, import, masks, secrets, unapplied_writes, unlisted};
+use crate::state::{
+    complete_read, credentials, echoes, expected, immutable, import, masks, secrets, unapplied_writes, unlisted,
+};
 
 /// An update from the inputs that were applied before it to the program's.
 #[derive(Clone, Copy)]
@@ -50,6 +52,8 @@ impl StoredState {
             pending: Pending::default(),
             unsent: None,
             originals: Map::new(),
+            guarded: BTreeSet::new(),
+            note: None,
             created_at: None,
             default_tags: tags::immutable::default_keys(resource_type, &inputs),
             ownership: Ownership::created(resource_type, &inputs, &live),
@@ -148,6 +152,7 @@ impl StoredState {
         let mut inputs = import::project(&accepted, self.object());
         tags::service::remove_unless_set(self.resource_type.resource, &mut inputs, &Map::new());
         nulls::remove_unset(self.resource_type.resource, &mut inputs);
+        credentials::omit_generated(self.resource_type.cfn_type(), &mut inputs);
         if let Some(schema) = schema {
             exclusive::keep_one(self.resource_type.resource, schema, &mut inputs);
         }
@@ -280,8 +285,8 @@ impl StoredState {
         let origin = if self.origin == Origin::Engine { Origin::Program } else { self.origin };
         let pending = Pending { creation, is_irreparable: self.is_irreparable(), sent: masked, ..Pending::default() };
         let (unapplied, originals) = (Vec::new(), self.originals_after(&refreshed.inputs));
-        let state =
-            Self { origin, last_write: Some(last_write), expected, unapplied, originals, pending, ownership, ..self };
+        let (last_write, guarded) = (Some(last_write), self.guarded_inputs());
+        let state = Self { origin, last_write, expected, unapplied, originals, guarded, pending, ownership, ..self };
         (state.with_read(std::mem::take(&mut refreshed.inputs), live), refreshed, kept)
     }
 
@@ -292,6 +297,12 @@ impl StoredState {
         let write = Write { live, ..write };
         masks::fill(new, &mut after, self.object());
         let mut state = Self::new(self.resource_type, new.clone(), after.clone());
+        // Under `ignoreChanges`, an unchanged input is the state's and not the program's.
+        state.guarded = self.guarded.iter().filter(|name| old.get(*name) == new.get(*name)).cloned().collect();
+        let may_have_drifted = |state: &Self, name: &str| {
+            (state.is_text(name) || state.guarded.contains(name)) && old.get(name) == new.get(name)
+        };
+        state = state.with_searched_outputs(&self.outputs, may_have_drifted);
         secrets::mark_former(old, &self.outputs, new, &mut state.outputs);
         secrets::mark(&state.outputs, &mut after, self.object());
 
@@ -378,6 +389,7 @@ impl StoredState {
         secrets::mark(new, &mut after, object);
         echoes::mark(self.resource_type.cfn_type(), new, &mut after);
         secrets::mark_former(old, &self.outputs, old, &mut after);
+        self.known(new).mark_new(&mut after, |_| true);
 
         let mut inputs = old.clone();
         sent.claim(&mut inputs, &self.listed(old, &after), live, self.resource_type);
@@ -425,7 +437,9 @@ impl StoredState {
     fn with_read(self, mut inputs: Map, mut live: Map) -> Self {
         complete_read(&mut inputs, &mut live, self.resource_type);
         self.ownership.mark_foreign(self.resource_type, &inputs, &mut live);
-        Self { unwritten: self.origins(&live, &inputs), inputs: Some(inputs), outputs: live, ..self }
+        let state = Self { unwritten: self.origins(&live, &inputs), inputs: Some(inputs), outputs: live, ..self };
+        // An earlier provider may have stored a credential in clear, so the previous read excuses nothing.
+        Self { note: None, ..state }.with_searched_outputs(&Map::new(), |state, name| !state.is_text(name))
     }
 }
 

@@ -9,23 +9,12 @@ use value::Value;
 
 use crate::compare::encodings::are_encodings;
 use crate::compare::pairing::identifier_of;
+use crate::model::detector::{is_credential, mentions_credential};
 use crate::model::place::{Place, Shape};
 use crate::model::shared_lists::without_credentials;
 use crate::state::credentials;
 
 pub(crate) const HIDDEN: &str = "[secret]";
-const CREDENTIAL_WORDS: [&str; 10] = [
-    "accesskey",
-    "apikey",
-    "authorization",
-    "credential",
-    "headervalue",
-    "password",
-    "privatekey",
-    "secret",
-    "sharedkey",
-    "token",
-];
 /// A longer string is omitted whole, because redaction would not recognize a part of a secret.
 const MAX_STRING_LENGTH: usize = 200;
 /// No further value is started beyond this length.
@@ -93,6 +82,7 @@ impl Labels<'_> {
                 label.push(']');
             }
             _ if peers.iter().any(|peer| peer.contains_secret()) => label.push_str(HIDDEN),
+            (Value::String(text), _) if is_credential("", &without_credentials(text.clone())) => label.push_str(HIDDEN),
             (Value::String(text), _) if text.len() > MAX_STRING_LENGTH => label.push('…'),
             (Value::String(text), _) => label.push_str(&format!("{:?}", without_credentials(text.clone()))),
             (Value::Number(number), _) => label.push_str(&number.to_string()),
@@ -105,13 +95,8 @@ impl Labels<'_> {
     fn is_credential(&self, name: &str) -> bool {
         let name = name.replace(['_', '-'], "");
         let mut generated = credentials::paths(self.cfn_type).filter_map(|path| path.rsplit('/').find(|it| *it != "*"));
-        is_named_like_a_credential(&name) || generated.any(|it| it.eq_ignore_ascii_case(&name))
+        mentions_credential(&name) || generated.any(|it| it.eq_ignore_ascii_case(&name))
     }
-}
-
-pub(crate) fn is_named_like_a_credential(name: &str) -> bool {
-    let name = name.to_ascii_lowercase().replace(['_', '-'], "");
-    CREDENTIAL_WORDS.iter().any(|word| name.contains(word))
 }
 
 fn join<T>(label: &mut String, parts: impl Iterator<Item = T>, write: impl Fn(&mut String, T)) {

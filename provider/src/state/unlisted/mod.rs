@@ -18,7 +18,7 @@ mod search;
 
 use value::{Map, Segment};
 
-pub(crate) use label::{HIDDEN, Labels, is_named_like_a_credential};
+pub(crate) use label::{HIDDEN, Labels};
 pub(crate) use search::{Versions, find, may_have_any};
 
 use crate::model::place::Object;

@@ -19,6 +19,7 @@ mod immutable_drift;
 mod interrupted;
 mod invalid_successors;
 mod new_entries;
+mod omitted_drift;
 mod proofs;
 mod refused_deletes;
 mod regions;
@@ -26,6 +27,7 @@ mod rejected_entries;
 mod shared_items;
 mod spellings;
 mod take_back_table;
+mod unmarked_secrets;
 mod wanted_again;
 
 use driver::{Stack, table};

@@ -28,7 +28,7 @@ fn changed(program: &Resource, change: Json) -> Stack {
 }
 
 #[test]
-fn entry_is_reported_until_a_refresh_has_stored_it_and_is_never_removed() {
+fn entry_is_reported_until_a_plain_refresh_has_stored_it_and_is_never_removed() {
     let group = |list, rules| resource("ec2:SecurityGroup", json!({"groupDescription": "web"})).with(list, rules);
     let rule = |cidr: &str| json!({"IpProtocol": "-1", "CidrIp": cidr});
     for (program, change) in [
@@ -43,21 +43,20 @@ fn entry_is_reported_until_a_refresh_has_stored_it_and_is_never_removed() {
         (group("securityGroupEgress", json!([])), json!({"SecurityGroupEgress": [rule("0.0.0.0/0")]})),
     ] {
         let mut stack = changed(&program, change);
-        let (id, stored) = (stack.first_id(), stack.state.clone());
-        stack.refresh().succeeds().reports_drift(&[&id]);
-
-        stack.state = stored;
+        let id = stack.first_id();
         stack.up(&program).changes_nothing();
-        stack.run().refresh().register(&program).finish().reports_drift(&[&id]).changes_nothing();
+        stack.run().refresh().register(&program).finish().succeeds().reports_drift(&[&id]).writes(&[]);
+        stack.refresh().succeeds().reports_drift(&[&id]);
         stack.refresh().succeeds().reports_drift(&[]);
     }
 }
 
 #[test]
-fn update_stores_the_entry_and_only_a_further_one_is_reported() {
+fn update_keeps_the_entry_and_only_a_refresh_accepts_it() {
     let mut stack = changed(&reader(), attached(&[READ, ADMIN]));
     stack.up(&reader().with("description", json!("edited"))).succeeds().warns(&[ADMIN]);
     assert_eq!(stack.cloud.model("worker")["ManagedPolicyArns"], json!([READ, ADMIN]));
+    stack.refresh().succeeds().reports_drift(&["worker"]);
 
     let audit = "arn:aws:iam::aws:policy/SecurityAudit";
     for (arns, reported) in [(&[ADMIN, READ][..], &[][..]), (&[audit, READ], &["worker"]), (&[READ], &[])] {
@@ -106,6 +105,10 @@ fn warning_names_each_resource_that_has_the_same_new_entry() {
 
     let outcome = stack.refresh();
     for name in ["api", "jobs"] {
-        outcome.warns(&[&format!("resource \"{name}\": AWS has new items"), "in policies: logs.", "need no action"]);
+        outcome.warns(&[
+            &format!("resource \"{name}\": AWS has new items"),
+            "in policies: logs.",
+            "`pulumi up --refresh` accepts only",
+        ]);
     }
 }

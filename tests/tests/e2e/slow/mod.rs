@@ -4,6 +4,7 @@ mod chaos;
 mod composite_ids;
 mod credential_advice;
 mod default_tags;
+mod drift_job;
 mod generated_model;
 mod hand_written_in_engine;
 mod imported_values;

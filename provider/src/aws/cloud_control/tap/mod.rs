@@ -9,6 +9,7 @@ use serde_json::{Value as Json, json};
 
 use super::api::{Api, Mutation, RequestError};
 use super::event::Event;
+use crate::diagnostics::redact::Secrets;
 use json::{document, error_json, event_json};
 
 mod json;
@@ -28,6 +29,8 @@ pub struct Seen {
     pub calls: Vec<Json>,
     /// The severity (with `status` appended for status lines) and text of each message.
     pub said: Vec<(String, String)>,
+    /// Secrets in the reads, which the response may lack.
+    pub secrets: Vec<String>,
 }
 
 impl Observed {
@@ -49,6 +52,11 @@ pub async fn observing<T>(observed: Observed, future: impl Future<Output = T>) -
 /// Captures a message to the engine.
 pub fn record_message(severity: &str, text: &str) {
     let _ = OBSERVED.try_with(|observed| observed.with(|seen| seen.said.push((severity.to_owned(), text.to_owned()))));
+}
+
+/// Captures the secrets that the RPC has found in a read.
+pub(crate) fn record_secrets(secrets: &Secrets) {
+    let _ = OBSERVED.try_with(|observed| observed.with(|seen| seen.secrets.extend(secrets.strings().cloned())));
 }
 
 /// A captured call that awaits its response.

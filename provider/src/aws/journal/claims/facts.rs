@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::shared::Shared;
 use super::{Key, digest};
+use crate::model::shared_lists::SharedList;
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) enum Fact {
@@ -16,7 +17,7 @@ pub(crate) enum Fact {
     Declares(String),
     /// A provider of the program has the consent with this digest. An old entry may be deleted by another provider.
     Consents(String),
-    /// A refresh has read the record with this digest, so the state has it.
+    /// A refresh has read the record or the item of a shared list with this digest, so the state has it.
     Refreshed(String),
     /// The program's shared list with this digest has the items with these.
     Lists(String, Vec<String>),
@@ -31,6 +32,11 @@ impl Fact {
 
     pub(crate) fn lists<'a>(list: &Key, items: impl Iterator<Item = &'a str>) -> Self {
         Self::Lists(list.0.clone(), items.map(|item| digest(&[item])).collect())
+    }
+
+    /// A separate resource has the item with this key in a list of the resource `owner`.
+    pub(crate) fn refreshed_item(list: &SharedList, owner: &str, item: &str) -> Self {
+        Self::Refreshed(digest(&[list.cfn_type, list.path, &owner.to_lowercase(), item]))
     }
 
     /// `created_at` distinguishes the records that have had one identifier.

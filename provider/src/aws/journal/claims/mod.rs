@@ -74,6 +74,7 @@ pub(crate) struct Claims {
 struct Register {
     is_deployment: bool,
     is_engine: bool,
+    id: Option<String>,
     facts: Facts,
     holders: HashMap<Key, Holders>,
     /// Outside a deployment, URN and identifier of the resources that a Diff carried.
@@ -129,8 +130,9 @@ impl Claims {
     pub(crate) fn begin_run(&self, provider_id: Option<&str>, engine: Option<&str>, caller: Caller) {
         let is_deployment = provider_id.is_some_and(|id| uuid::Uuid::parse_str(id).is_ok());
         let is_engine = is_deployment || provider_id == Some("");
+        let id = engine.filter(|_| is_engine).map(|engine| digest(&[engine]));
         let share = |caller| Some(Shared::new(self.folder.clone(), engine.filter(|_| is_deployment)?, caller));
-        let mut run = Register { is_deployment, is_engine, shared: share(caller), ..Register::default() };
+        let mut run = Register { is_deployment, is_engine, id, shared: share(caller), ..Register::default() };
         run.facts.shared = share(Caller::any());
         *self.run() = run;
     }
@@ -154,6 +156,11 @@ impl Claims {
     /// Like [`Self::is_deployment`], but also true in the preview of a new provider resource.
     pub(crate) fn is_engine(&self) -> bool {
         self.run().is_engine
+    }
+
+    /// What the processes of an engine's run have in common.
+    pub(crate) fn run_id(&self) -> Option<String> {
+        self.run().id.clone()
     }
 
     /// Passes a fact to the run's processes, and returns whether it is new to this one.

@@ -11,9 +11,10 @@ use super::Loss;
 use crate::compare::encodings::are_encodings;
 use crate::compare::pairing::identifier_of;
 use crate::diagnostics::redact::Secrets;
+use crate::model::detector::mentions_credential;
 use crate::model::place::{Object, Place, Shape, items};
 use crate::model::resource_type::ResourceType;
-use crate::state::unlisted::{HIDDEN, Labels, is_named_like_a_credential};
+use crate::state::unlisted::{HIDDEN, Labels};
 
 /// A value in AWS that an update would undo.
 pub(crate) struct LiveChange {
@@ -75,14 +76,17 @@ impl<'a> Reporter<'a> {
         let mut members = entry.as_object().into_iter().flatten();
         let name = members.find(|(_, member)| std::ptr::eq(*member, key)).map_or("item", |(name, _)| name.as_str());
 
-        let has_secret_key = |peer: &&Value| peer.get(name).unwrap_or(peer).contains_secret();
-        let is_hidden = *is_secret || is_named_like_a_credential(name) || values.iter().any(has_secret_key);
+        let has_secret_key = |peer: &&Value| match peer.as_object() {
+            Some(members) => members.get(name).is_some_and(Value::contains_secret),
+            None => peer.contains_secret(),
+        };
+        let is_hidden = *is_secret || mentions_credential(name) || values.iter().any(has_secret_key);
         (key.as_str().is_some() && !is_hidden).then(|| format!("{name} {}", self.describe(key, place, Vec::new())))
     }
 
     fn value(&self, value: &Value, loss: &Loss, Peers { values, is_secret, .. }: &Peers<'_>) -> String {
         let key = loss.entry.as_ref().and_then(|(_, place, entry)| identifier_of(entry, *place)?.unsecret().as_str());
-        if *is_secret || key.is_some_and(is_named_like_a_credential) {
+        if *is_secret || key.is_some_and(mentions_credential) {
             HIDDEN.to_owned()
         } else {
             self.describe(value, loss.place, values.clone())
@@ -123,7 +127,7 @@ impl<'a> Reporter<'a> {
             };
 
             peers.printable.push(step.clone());
-            peers.is_secret |= is_named_like_a_credential(name) || peers.values.iter().any(|peer| peer.is_secret());
+            peers.is_secret |= mentions_credential(name) || peers.values.iter().any(|peer| peer.is_secret());
             let below = shape.part(name).zip(peers.values.first());
             shape = below.map_or(Shape::Leaf, |(place, value)| place.shape(value.unsecret()));
         }

@@ -10,6 +10,7 @@ use value::{Map, Value};
 use super::{Creation, Physical, Request, State};
 use crate::aws::services::MAX_URL_VALIDITY;
 use crate::diagnostics::redact::Secrets;
+use crate::model::detector;
 use crate::resources::custom::messages::{INPUTS, Inputs, PROPERTIES, Response, Status};
 use crate::resources::inputs::changes;
 
@@ -173,7 +174,10 @@ impl State {
         self.data = response.data.clone().into();
         match response.no_echo {
             true => self.data = Value::secret(std::mem::take(&mut self.data)),
-            false => mark_echoed_secrets(&mut self.data, secrets),
+            false => {
+                mark_credentials(&mut self.data);
+                mark_echoed_secrets(&mut self.data, secrets);
+            }
         }
     }
 }
@@ -193,11 +197,26 @@ fn is_log_stream(id: &str) -> bool {
     rest.contains('[') && [year, month, day].iter().all(|part| part.parse::<u16>().is_ok())
 }
 
+/// Marks the credentials of a function that has not set `NoEcho`.
+fn mark_credentials(value: &mut Value) {
+    for (name, member) in value.as_object_mut().into_iter().flatten() {
+        if member.as_str().is_some_and(|text| detector::is_credential(name, text)) {
+            *member = Value::secret(std::mem::take(member));
+        }
+    }
+    value.each_child_mut(|child| {
+        if !child.is_secret() {
+            mark_credentials(child)
+        }
+    });
+}
+
 /// Marks the strings and numbers in which [`Secrets::hide_json`] finds a secret input.
 fn mark_echoed_secrets(value: &mut Value, secrets: &Secrets) {
     let scalar = match value {
         Value::String(string) => serde_json::Value::from(string.as_str()),
         Value::Number(number) => number.to_string().into(),
+        Value::Secret(_) => return,
         _ => return value.each_child_mut(|child| mark_echoed_secrets(child, secrets)),
     };
     if secrets.hide_json(&scalar) != scalar {

@@ -67,7 +67,7 @@ pub(super) fn visit(archive: &Archive, rules: Rules<'_>, visitor: &mut Visitor<'
             return Err(format!("{member} is below the link {link}; rename the member"));
         }
     }
-    if !walk.excluded.is_empty() && walk.seen.is_empty() {
+    if !walk.excluded.is_empty() && walk.seen.is_empty() && !rules.exclude.are_own() {
         return Err("`exclude` omits every file; narrow its patterns".to_owned());
     }
 

@@ -184,6 +184,16 @@ impl Stack {
         Run::start(self, false).refresh().stop()
     }
 
+    /// `pulumi refresh --preview-only`.
+    pub fn drift_job(&mut self) -> Outcome {
+        self.preview_with(|run| run.refresh())
+    }
+
+    /// `pulumi import`, which runs no program.
+    pub fn import(&mut self, resource: &Resource, id: &str) {
+        self.run().import(resource, id).stop().succeeds();
+    }
+
     pub fn destroy(&mut self) -> Outcome {
         Run::start(self, false).finish()
     }

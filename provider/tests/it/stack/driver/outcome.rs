@@ -7,6 +7,8 @@ pub struct Outcome {
     pub(super) steps: Vec<&'static str>,
     /// The ids of the entries for which a refresh has reported a change.
     pub(super) drifted: Vec<String>,
+    /// The changes of outputs that it has reported, such as `+policies[0]`.
+    pub(super) shown: std::collections::BTreeSet<String>,
     pub(super) errors: Vec<String>,
     pub(super) warnings: Vec<String>,
     pub(super) writes: Vec<String>,
@@ -50,6 +52,12 @@ impl Outcome {
     #[track_caller]
     pub fn reports_drift(&self, ids: &[&str]) -> &Self {
         assert_eq!(self.drifted, ids, "{self:#?}");
+        self
+    }
+
+    #[track_caller]
+    pub fn shows(&self, changes: &[&str]) -> &Self {
+        assert_eq!(Vec::from_iter(&self.shown), changes, "{self:#?}");
         self
     }
 

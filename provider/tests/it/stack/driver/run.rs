@@ -88,6 +88,14 @@ impl<'a> Run<'a> {
         self.attempt(|run| run.step(resource))
     }
 
+    pub(super) fn import(self, resource: &Resource, id: &str) -> Self {
+        self.attempt(|run| {
+            let found = run.own_process().read(&resource.urn(), id, None)?;
+            run.add(run.entry(resource, found.id, decode(&found.inputs), decode(&found.properties)), None);
+            Ok(())
+        })
+    }
+
     /// The program registers a dependent of a resource that has failed under `--continue-on-error`.
     pub fn skip(mut self, resource: &Resource) -> Self {
         self.registered.insert(resource.urn());
@@ -220,7 +228,7 @@ impl<'a> Run<'a> {
         let inputs = process.check(&urn, &entry.inputs, &news)?;
         let diff = process.diff(&urn, &entry, &inputs, &resource.ignore_changes)?;
         let has_changes = diff.changes() == DiffChanges::DiffSome;
-        let is_replaced = !diff.replaces.is_empty() || (has_changes && resource.replaces_on_changes);
+        let is_replaced = !diff.replaces.is_empty() || (!diff.diffs.is_empty() && resource.replaces_on_changes);
         if is_replaced || entry.status == Status::AwaitsReplacement {
             let inputs = process.check(&urn, &Map::new(), &program)?;
             if diff.delete_before_replace {
@@ -313,8 +321,18 @@ impl<'a> Run<'a> {
             needs_refresh: has_errors,
             ..old.clone()
         };
-        if process.diff(&new.urn, &new, &old.inputs, &old.ignore_changes)?.changes() == DiffChanges::DiffSome {
+        let diff = process.diff(&new.urn, &new, &old.inputs, &old.ignore_changes)?;
+        if diff.changes() == DiffChanges::DiffSome {
             self.outcome.drifted.push(old.id);
+        }
+        // The engine inverts the kinds.
+        for (path, change) in diff.detailed_diff.iter().filter(|(_, change)| !change.input_diff) {
+            let sign = match change.kind() {
+                pb::property_diff::Kind::Add => '-',
+                pb::property_diff::Kind::Delete => '+',
+                _ => '~',
+            };
+            self.outcome.shown.insert(format!("{sign}{path}"));
         }
         self.stack.state[index] = new;
         Ok(())

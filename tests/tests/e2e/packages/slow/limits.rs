@@ -37,21 +37,20 @@ fn write(sandbox: &Sandbox, name: &str, schema: &Json) {
 }
 
 #[test]
-fn generated_credential_is_encrypted_only_as_an_additional_secret_output() {
+fn generated_output_is_encrypted_if_it_is_named_like_a_credential() {
     let mut schema: Json = SCHEMA.parse().unwrap();
-    for name in ["WebhookSecret", "Token"] {
+    for name in ["WebhookSecret", "Region"] {
         schema["properties"][name] = json!({"type": "string"});
         schema["readOnlyProperties"].as_array_mut().unwrap().push(json!(format!("/properties/{name}")));
     }
-    let program = format!("{PROGRAM}    options: {{additionalSecretOutputs: [webhookSecret]}}\n");
-    let (cloud, sandbox) = start(&program, &[&schema], &schema);
+    let (cloud, sandbox) = start(PROGRAM, &[&schema], &schema);
     sandbox.succeed(&ADD).unwrap();
     for command in ["up", "refresh"] {
         let output = sandbox.succeed(&[command, "--yes", "--skip-preview", "--diff"]).unwrap().all();
         let (state, model) = (sandbox.export().unwrap().to_string(), cloud.resources(MONITOR).unwrap().remove(0).1);
-        let [secret, token] = ["WebhookSecret", "Token"].map(|name| model[name].as_str().unwrap());
+        let [secret, region] = ["WebhookSecret", "Region"].map(|name| model[name].as_str().unwrap());
         assert!(!state.contains(secret) && !output.contains(secret), "{command}: {secret} in {state}\n{output}");
-        assert!(state.contains(token), "{command}: {state}");
+        assert!(state.contains(region), "{command}: {state}");
     }
 }
 

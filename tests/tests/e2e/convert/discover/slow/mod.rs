@@ -76,6 +76,15 @@ fn secret_and_write_only_values_become_secret_config() {
     let files = ["Main.yaml", "Pulumi.yaml", "discovery.json"].map(|file| account.read(file));
     let others = [output, account.sandbox.export().unwrap().to_string(), account.discover(&filters).to_string()];
     assert!(!files.iter().chain(&others).any(|text| text.contains(PASSWORD)));
+
+    // Pulumi prints the code of the inputs that the converter supplies.
+    account.sandbox.succeed(&["state", "delete", "--all", "--force", "--yes"]).unwrap();
+    let import = [&["import", "--from", "cloudformation", "--preview-only", "--", "--discover"], &filters[..]].concat();
+    let preview = account.sandbox.succeed(&import).unwrap().all();
+    assert!(preview.contains("index.handle") && !preview.contains(PASSWORD), "{preview}");
+    assert!(account.import_discovered(&filters).ok);
+    account.sandbox.succeed(&["refresh", "--preview-only", "--expect-no-changes"]).unwrap();
+    account.sandbox.succeed(&["up", "--yes", "--skip-preview", "--expect-no-changes"]).unwrap();
 }
 
 #[test]

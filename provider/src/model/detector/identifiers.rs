@@ -1,13 +1,13 @@
 //! Recognizes the identifiers that contain a credential. Pulumi cannot keep an id secret.
 
+use crate::model::place::Object;
 use metadata::view::Resource;
-use provider::model::place::Object;
 use value::Map;
 
 use super::{Detector, formats, names, prose};
 
 /// `live` is the resource's read, with SDK names.
-pub(crate) fn is_in_identifier(resource: Resource, identifier: &str, live: &Map) -> bool {
+pub fn is_in_identifier(resource: Resource, identifier: &str, live: &Map) -> bool {
     let parts = resource.primary_identifier();
     // The `apiKeyId` of AppSync is its `apiKey`, whether or not a read returns that.
     let mut stems = parts.iter().filter_map(|part| part.strip_suffix("Id"));
@@ -26,7 +26,7 @@ pub(crate) fn is_in_identifier(resource: Resource, identifier: &str, live: &Map)
     })
 }
 
-#[cfg(test)]
+#[cfg(all(test, feature = "embedded"))]
 mod tests {
     use serde_json::json;
 
@@ -44,7 +44,7 @@ mod tests {
             ("SecretsManager::Secret", "arn:aws:secretsmanager:eu-west-1:1:secret:Zk3Jq8Lm2Xv9", json!({}), false),
         ] {
             let resource = generated::resource_by_cfn(&format!("AWS::{type_name}")).unwrap();
-            let live = provider::model::convert::from_cfn(&model, resource.properties()).unwrap();
+            let live = crate::model::convert::from_cfn(&model, resource.properties()).unwrap();
             assert_eq!(is_in_identifier(resource, identifier, &live), expected, "{type_name} {identifier}");
         }
     }

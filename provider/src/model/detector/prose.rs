@@ -10,8 +10,12 @@ const PUBLIC_PREFIXES: [&str; 4] = ["o-", "ou-", "AROA", "AIDA"];
 
 /// `is_public` tells whether a word is the generated name or id of a resource.
 pub(super) fn has_random(text: &str, is_public: &dyn Fn(&str) -> bool) -> bool {
+    random_words(text, is_public).next().is_some()
+}
+
+pub(crate) fn random_words<'t>(text: &'t str, is_public: &dyn Fn(&str) -> bool) -> impl Iterator<Item = &'t str> {
     let words = text.split(|it: char| it.is_whitespace() || "\"'`,;()[]{}<>=".contains(it));
-    words.map(|word| word.trim_end_matches(['.', ':'])).filter(|word| word.len() >= MIN_RANDOM_LENGTH).any(|word| {
+    words.map(|word| word.trim_end_matches(['.', ':'])).filter(|word| word.len() >= MIN_RANDOM_LENGTH).filter(|word| {
         let is_reference =
             PUBLIC_PREFIXES.iter().any(|it| word.starts_with(it)) || harmless::is_reference(word) || is_public(word);
         let mut parts = word.split(['/', ':', '.', '*']).filter(|part| !harmless::is_reference(part));

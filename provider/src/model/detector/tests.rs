@@ -1,4 +1,5 @@
 //! The detector on the models of resources.
+#![allow(clippy::unwrap_used, reason = "a failure here is the test's failure")]
 
 use serde_json::{Value as Json, json};
 
@@ -6,7 +7,7 @@ use super::*;
 
 fn has_secret(type_name: &str, model: &Json) -> bool {
     let resource = generated::resource_by_cfn(&format!("AWS::{type_name}")).unwrap();
-    let mut members = provider::model::convert::from_cfn(model, resource.properties()).unwrap();
+    let mut members = crate::model::convert::from_cfn(model, resource.properties()).unwrap();
     let owners = [type_name.rsplit("::").next().unwrap()];
     let detector = Detector { owners: &owners, is_public: &|text| text == "shop-Orders-7TqLm2VxR9aB" };
     detector.mark(&mut members, Object::of(resource));

@@ -3,11 +3,39 @@
 use heck::ToSnakeCase;
 
 /// The endings of the names of credentials. They include the credentials that AWS's API models mark as `sensitive`.
-const CREDENTIALS: &str = "accesskey activationkey apikey apikeyvalue authcode authenticationmaterial authkey \
-    authorizationcode connectionstring credential credentials licensekey passphrase passwd password privatekey secret \
-    secretkey secretstring secretvalue sharedkey signingkey streamkey token tokenvalue vsankey";
+const CREDENTIALS: &[&str] = &[
+    "accesskey",
+    "activationkey",
+    "apikey",
+    "apikeyvalue",
+    "authcode",
+    "authenticationmaterial",
+    "authkey",
+    "authorizationcode",
+    "connectionstring",
+    "credential",
+    "credentials",
+    "licensekey",
+    "passphrase",
+    "passwd",
+    "password",
+    "privatekey",
+    "secret",
+    "secretkey",
+    "secretstring",
+    "secretvalue",
+    "sharedkey",
+    "signingkey",
+    "streamkey",
+    "token",
+    "tokenvalue",
+    "vsankey",
+];
 /// These make a request idempotent, or name a function.
-const PUBLIC_TOKENS: &str = "clienttoken creationtoken idempotencytoken requesttoken servicetoken";
+const PUBLIC_TOKENS: &[&str] = &["clienttoken", "creationtoken", "idempotencytoken", "requesttoken", "servicetoken"];
+/// The words that keep a value out of a message, anywhere in its name.
+const MENTIONS: &str =
+    "accesskey apikey authorization credential headervalue password privatekey secret sharedkey token";
 /// The words that suggest a credential anywhere in the name of a free value.
 const HINTS: &str = "auth authorization cookie cred creds dsn hmac key keys license otp pass pepper pin private psk pw pwd \
     salt seed signature";
@@ -44,12 +72,22 @@ fn has_word(list: &str, name: &str) -> bool {
     name.to_snake_case().split('_').any(|word| has(list, word))
 }
 
-fn has_ending(list: &str, name: &str) -> bool {
-    let name = name.to_ascii_lowercase().replace(['_', '-'], "");
-    list.split(' ').any(|end| name.ends_with(end))
+/// Check applies this to every key, so it does not allocate.
+fn has_ending(endings: &[&str], name: &str) -> bool {
+    endings.iter().any(|ending| {
+        let mut letters = name.bytes().rev().filter(|it| !b"_-".contains(it));
+        ending.bytes().rev().all(|expected| letters.next().is_some_and(|it| it.to_ascii_lowercase() == expected))
+    })
 }
 
-pub(crate) fn is_credential(name: &str) -> bool {
+/// Whether any part of a name suggests a credential. Hiding too much costs a message little.
+pub(crate) fn mentions_credential(name: &str) -> bool {
+    let name = name.to_ascii_lowercase().replace(['_', '-'], "");
+    MENTIONS.split(' ').any(|word| name.contains(word))
+}
+
+/// Whether a name ends like that of a credential.
+pub fn is_credential(name: &str) -> bool {
     has_ending(CREDENTIALS, name) && !is_public_token(name)
 }
 
@@ -101,11 +139,12 @@ pub(super) fn has_inner_hint(text: &str) -> bool {
 }
 
 /// Whether a member is the second half of a pair such as `{headerName, headerValue}`.
-pub(crate) fn is_value(key: &str) -> bool {
+pub fn is_value(key: &str) -> bool {
     ["value", "values"].contains(&key) || key.ends_with("Value") || key.ends_with("Values")
 }
 
-pub(crate) fn is_label(key: &str) -> bool {
+/// Whether a member is the first half of such a pair.
+pub fn is_label(key: &str) -> bool {
     ["name", "key"].contains(&key) || key.ends_with("Name") || key.ends_with("Key")
 }
 

@@ -1,4 +1,4 @@
-//! Decides which values are secret, for conversion, adoption and discovery.
+//! Recognizes the secrets that no program has marked, for the provider and the converter.
 //!
 //! A *credential* is secret anywhere, by its name or its format. A *free value*, such as an environment variable, a header or
 //! the value of a parameter, can be anything, so it is secret unless it is plainly harmless. *Prose*, such as a description
@@ -9,33 +9,37 @@ mod formats;
 mod harmless;
 mod identifiers;
 mod labeled;
-mod masks;
 mod names;
 mod prose;
 
+use crate::model::place::{Object, Place, Shape};
 use metadata::view::Type;
-use provider::model::place::{Object, Place, Shape};
 use value::{Map, Value};
 
-pub(crate) use self::identifiers::is_in_identifier;
-pub(crate) use self::labeled::has_labeled;
-pub(crate) use self::masks::{is_masked, omitted_masks};
-pub(crate) use self::names::{is_credential as is_credential_name, is_label, is_value};
+pub use self::identifiers::is_in_identifier;
+pub use self::labeled::has_labeled;
+pub(crate) use self::names::mentions_credential;
+pub use self::names::{is_credential as is_credential_name, is_label, is_value};
+pub(crate) use self::prose::random_words;
 
 /// Whether text is a credential by its name or its format.
-pub(crate) fn is_credential(name: &str, text: &str) -> bool {
+pub fn is_credential(name: &str, text: &str) -> bool {
+    is_named_credential(name, text) || formats::has_credential(text)
+}
+
+/// Whether text is a credential by its name alone.
+pub(crate) fn is_named_credential(name: &str, text: &str) -> bool {
     // `credentials` is often the ARN of a role.
-    let is_public = text.is_empty() || text.starts_with("arn:");
-    (names::is_credential(name) && !is_public) || formats::has_credential(text)
+    names::is_credential(name) && !text.is_empty() && !text.starts_with("arn:")
 }
 
 /// Whether a free value must stay out of files.
-pub(crate) fn is_doubtful(name: &str, text: &str) -> bool {
+pub fn is_doubtful(name: &str, text: &str) -> bool {
     is_credential(name, text) || !harmless::is_harmless(name, text)
 }
 
 /// Marks the secrets among the properties of a resource.
-pub(crate) struct Detector<'a> {
+pub struct Detector<'a> {
     /// The names that stand for the resource's own `value`: its type, and its logical id.
     pub owners: &'a [&'a str],
     /// Whether a free value is public although it is not plainly harmless, such as the generated name of another resource.
@@ -53,16 +57,45 @@ enum Context {
     Destination,
 }
 
+/// One pass of a [`Detector`].
+struct Search<'a> {
+    owners: &'a [&'a str],
+    is_public: &'a dyn Fn(&str) -> bool,
+    is_known: &'a dyn Fn(&str) -> bool,
+}
+
 impl Detector<'_> {
+    /// Marks them in place.
     pub fn mark(&self, members: &mut Map, object: Object) {
-        self.members(members, Shape::Declared(object), Context::Typed, self.owners);
+        self.mark_some(members, object, &|_| true, &|_| false);
     }
 
-    fn members(&self, members: &mut Map, shape: Shape, outer: Context, owners: &[&str]) {
+    /// Searches only the selected properties, and skips the known strings, even those named like a credential.
+    pub(crate) fn mark_some(
+        &self,
+        members: &mut Map,
+        object: Object,
+        selects: &dyn Fn(&str) -> bool,
+        is_known: &dyn Fn(&str) -> bool,
+    ) {
+        let search = Search { owners: self.owners, is_public: self.is_public, is_known };
+        search.members(members, Shape::Declared(object), Context::Typed, self.owners, selects);
+    }
+}
+
+impl Search<'_> {
+    fn members(
+        &self,
+        members: &mut Map,
+        shape: Shape,
+        outer: Context,
+        owners: &[&str],
+        selects: &dyn Fn(&str) -> bool,
+    ) {
         let is_pair = members.keys().any(|key| names::is_value(key));
         let labels = members.iter().filter(|(key, _)| is_pair && names::is_label(key));
         let labels: Vec<_> = labels.filter_map(|(_, label)| label.as_str().map(str::to_owned)).collect();
-        for (key, member) in members {
+        for (key, member) in members.iter_mut().filter(|(key, member)| selects(key) && self.has_new_text(member)) {
             let place = match shape {
                 Shape::Declared(object) => object.member(key).1,
                 Shape::Entries(entries) => entries.entry(key),
@@ -80,6 +113,10 @@ impl Detector<'_> {
             };
             self.value(member, place, context, &names);
         }
+    }
+
+    fn has_new_text(&self, value: &Value) -> bool {
+        value.any(&|part| matches!(part, Value::String(text) if !(self.is_known)(text)))
     }
 
     fn value(&self, value: &mut Value, place: Place, context: Context, names: &[&str]) {
@@ -101,16 +138,18 @@ impl Detector<'_> {
                     *value = Value::secret(std::mem::take(value));
                 }
             }
-            (shape, Value::Object(members)) => self.members(members, shape, context, &[]),
+            (shape, Value::Object(members)) => self.members(members, shape, context, &[], &|_| true),
             (Shape::Items(element), Value::Array(items)) => {
                 let mut previous = String::new();
                 for item in items {
                     let text = item.as_str().unwrap_or_default().to_owned();
                     let is_free = context == Context::Free && item.as_str().is_some() && !(self.is_public)(&text);
-                    if is_free && harmless::is_labeled(&previous, &text) {
-                        *item = Value::secret(std::mem::take(item));
-                    } else {
-                        self.value(item, element, context, names);
+                    match self.has_new_text(item) {
+                        true if is_free && harmless::is_labeled(&previous, &text) => {
+                            *item = Value::secret(std::mem::take(item));
+                        }
+                        true => self.value(item, element, context, names),
+                        false => {}
                     }
                     previous = text;
                 }
@@ -153,5 +192,5 @@ fn is_free_form(ty: Type) -> bool {
     }
 }
 
-#[cfg(test)]
+#[cfg(all(test, feature = "embedded"))]
 mod tests;

@@ -18,7 +18,7 @@ const JOINERS: &str = " \t\r\n\"'`\\=:!,>([]";
 const REFERENCES: [&str; 2] = ["arn:", "resolve:"];
 
 /// `is_public` tells whether a word is the generated name or id of a resource.
-pub(crate) fn has_labeled(text: &str, is_public: &dyn Fn(&str) -> bool) -> bool {
+pub fn has_labeled(text: &str, is_public: &dyn Fn(&str) -> bool) -> bool {
     // A document in a string has its line breaks escaped.
     let text = text.replace("\\n", "\n");
     has_pair(&text, is_public) || has_webhook(&text, is_public) || text.lines().any(encodes_login)

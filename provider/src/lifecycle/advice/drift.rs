@@ -1,0 +1,19 @@
+//! The message about changes that only a plain refresh accepts.
+
+use value::Urn;
+
+use crate::diagnostics::commands::Pulumi;
+use crate::state::stored::unaccepted::Unaccepted;
+
+/// The warning of a deployment that has seen such changes. The drift job shows their values.
+pub(in crate::lifecycle) fn unaccepted(changes: &Unaccepted, urn: &Urn) -> Option<String> {
+    (!changes.is_empty()).then(|| {
+        format!(
+            "AWS has changes that the program does not set: {}.\n  \
+             This run neither undoes nor accepts them, so a drift job still fails.\n  \
+             next step: undo them in AWS, set them in the program, or accept them with `{}`.",
+            Vec::from_iter(changes.paths()).join(", "),
+            Pulumi::for_step(urn).refresh_one(urn)
+        )
+    })
+}

@@ -1,0 +1,120 @@
+//! Makes a drift job fail on the [changes that no input shows](crate::state::stored::unaccepted), whatever is deployed.
+//!
+//! | call | with such changes |
+//! |---|---|
+//! | Read | stores them, with a note |
+//! | the refresh's Diff | reports the note as a change of outputs |
+//! | the program's Diff in the same run | plans an update. It names no path, which `replaceOnChanges` could match |
+//! | Update | sends nothing for them, and takes them out of its outputs |
+//!
+//! A refresh reads resources in any order, so it also reports the entries of the stack's own separate resources. The
+//! program runs after all those reads, so `up --refresh` accepts exactly these.
+
+use value::{Map, Value};
+
+use super::{ChangeKind, DiffRequest, DiffResult, Lifecycle, advice};
+use crate::aws::journal::claims::Fact;
+use crate::model::ignore_changes::IgnoreChanges;
+use crate::model::shared_lists::{self, SharedList};
+use crate::state::stored::StoredState;
+use crate::state::stored::unaccepted::Unaccepted;
+use crate::step::DiffKind;
+
+/// An attachment is an entry on both of its ends: the type, and the list of its resources in a managed policy.
+const ATTACHABLE: [(&str, &str); 3] =
+    [("AWS::IAM::Group", "Groups"), ("AWS::IAM::Role", "Roles"), ("AWS::IAM::User", "Users")];
+const MANAGED_POLICY: &str = "AWS::IAM::ManagedPolicy";
+const ATTACHED: &str = "ManagedPolicyArns";
+
+impl Lifecycle<'_> {
+    /// The note for a refresh that has read `live`. `program` is the engine's copy of the inputs, because the state's
+    /// keeps imported values.
+    pub(super) fn drift_note(self, id: &str, state: &StoredState, program: &Map, live: &Map) -> Option<Value> {
+        let run = self.run_id()?;
+        self.announce_items(id, program, live);
+        state.note(&state.unaccepted(program, live, None), &run)
+    }
+
+    pub(super) fn has_drift_note(self, olds: &Map) -> bool {
+        StoredState::has_note(olds, || self.run_id())
+    }
+
+    /// Adds the changes of this run's note to a Diff.
+    pub(super) fn report_drift_note(self, request: &DiffRequest, kind: DiffKind, result: &mut DiffResult) {
+        let state = StoredState::parse(self.resource_type, &request.olds, None);
+        let ignored = IgnoreChanges::parse(&request.ignore_changes);
+        match kind {
+            DiffKind::Refresh => {
+                let changes =
+                    state.unaccepted(&request.news, state.outputs(), self.run_id().as_deref()).outside(&ignored);
+                // The engine inverts the kinds of this Diff.
+                for change in &changes.values {
+                    let kind = match change.kind {
+                        ChangeKind::Add => ChangeKind::Delete,
+                        ChangeKind::Delete => ChangeKind::Add,
+                        other => other,
+                    };
+                    result.outputs.insert(change.path().to_string(), kind);
+                }
+                let entries = changes.entries.iter().map(|entry| format!("{}[{}]", entry.name, entry.index));
+                result.outputs.extend(entries.map(|path| (path, ChangeKind::Delete)));
+            }
+            DiffKind::Program if result.replaces.is_empty() => {
+                let changes = self.unaccepted(&request.id, &state, &request.news, state.outputs(), &ignored);
+                result.record_only |= !changes.is_empty();
+                result.warnings.extend(advice::drift::unaccepted(&changes, &request.urn));
+            }
+            DiffKind::Program | DiffKind::Probe => {}
+        }
+    }
+
+    /// The changes in `live` that a deployment of `program` must not store.
+    pub(super) fn unaccepted(
+        self,
+        id: &str,
+        state: &StoredState,
+        program: &Map,
+        live: &Map,
+        ignored: &IgnoreChanges,
+    ) -> Unaccepted {
+        let (Some(journal), Some(run)) = (self.journal, self.run_id()) else { return Unaccepted::default() };
+        let mut changes = state.unaccepted(program, live, Some(&run)).outside(ignored);
+        changes.entries.retain(|entry| !journal.claims.holds(&Fact::refreshed_item(entry.list, id, &entry.id)));
+        changes
+    }
+
+    /// Other callers than the engine have no drift job.
+    fn run_id(self) -> Option<String> {
+        self.journal?.claims.run_id()
+    }
+
+    /// Tells the run about the entries that this resource adds to the lists of others.
+    fn announce_items(self, id: &str, program: &Map, live: &Map) {
+        let (Some(journal), cfn_type) = (self.journal, self.resource_type.cfn_type()) else { return };
+        let announce = |list: &SharedList, owner: Option<&Value>, entry: &Value| {
+            let owner = owner.and_then(|owner| owner.unsecret().as_str());
+            if let Some(owner) = owner {
+                journal.claims.announce(Fact::refreshed_item(list, owner, list.key(entry).id()));
+            }
+        };
+
+        for list in shared_lists::all().iter().filter(|list| list.grants_access()) {
+            if let Some((_, owner)) = list.separate.filter(|(separate, _)| *separate == cfn_type) {
+                let owner = live.iter().find(|(name, _)| name.eq_ignore_ascii_case(owner)).map(|(_, owner)| owner);
+                announce(list, owner, &live.clone().into());
+            }
+        }
+
+        // Only the program's attachments count, because a read also has those that someone has added.
+        let find = |cfn_type, path| shared_lists::of(cfn_type).find(|list| list.path == path);
+        for (attachable, names) in ATTACHABLE {
+            let (own, other) = match cfn_type {
+                MANAGED_POLICY => (find(MANAGED_POLICY, names), find(attachable, ATTACHED)),
+                _ if cfn_type == attachable => (find(attachable, ATTACHED), find(MANAGED_POLICY, names)),
+                _ => continue,
+            };
+            let Some((owners, other)) = own.and_then(|own| own.entries(program)).zip(other) else { continue };
+            owners.iter().for_each(|owner| announce(other, Some(owner), &id.into()));
+        }
+    }
+}

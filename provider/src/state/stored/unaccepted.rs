@@ -1,0 +1,119 @@
+//! Keeps the changes that a drift job reports out of the outputs, until a plain refresh accepts them.
+//!
+//! No input shows such a change: it is in an [omitted](crate::state::omitted) property, or it is a new entry of a shared list
+//! that grants access. Only a comparison with the stored outputs does, so a deployment must not store it.
+//!
+//! A refresh cannot know whether a deployment follows. It stores its read, with a note of its run and of the former values.
+//! An update in the same run puts those back. In any later run the note means nothing.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+
+use value::{Map, Value};
+
+use super::{Creation, StoredState};
+use crate::model::ignore_changes::IgnoreChanges;
+use crate::model::place::unsecret_mut;
+use crate::state::omitted::{self, Change};
+use crate::state::origins::Cause;
+use crate::state::reads::value_at;
+use crate::state::shared_lists::{NewEntry, Reads};
+use crate::state_keys::DRIFT;
+
+/// The fields of [`DRIFT`].
+const RUN: &str = "run";
+const FORMER: &str = "former";
+
+#[derive(Default)]
+pub(crate) struct Unaccepted {
+    pub(crate) values: Vec<Change>,
+    pub(crate) entries: Vec<NewEntry>,
+}
+
+impl Unaccepted {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.values.is_empty() && self.entries.is_empty()
+    }
+
+    /// The paths of the values, and the names of the lists.
+    pub(crate) fn paths(&self) -> BTreeSet<String> {
+        let values = self.values.iter().map(|change| change.path().to_string());
+        values.chain(self.entries.iter().map(|entry| entry.name.clone())).collect()
+    }
+
+    /// A path to one entry, or to a part of each, does not cover a new entry.
+    pub(crate) fn outside(mut self, ignored: &IgnoreChanges) -> Self {
+        self.values.retain(|change| !ignored.covers_value(&change.path(), None));
+        self.entries.retain(|entry| !ignored.covers(&entry.name) && !ignored.lists_entries_of(&entry.name));
+        self
+    }
+}
+
+impl StoredState {
+    /// Whether a refresh of this run has left a note in `stored`, without parsing the rest.
+    pub(crate) fn has_note(stored: &Map, run: impl FnOnce() -> Option<String>) -> bool {
+        stored.get(DRIFT).is_some_and(|note| run().is_some_and(|run| former(Some(note), &run).is_some()))
+    }
+
+    /// The changes in `live` since the outputs were last accepted. `run` selects the note that still counts.
+    pub(crate) fn unaccepted(&self, program: &Map, live: &Map, run: Option<&str>) -> Unaccepted {
+        let mut earlier = Cow::Borrowed(&self.outputs);
+        if let Some(former) = run.and_then(|run| former(self.note.as_ref(), run)) {
+            earlier.to_mut().extend(former.clone());
+        }
+
+        let reads = Reads { earlier: &earlier, live };
+        let mut values = omitted::changes(self.resource_type, program, reads);
+        let mut entries = self.ownership.new_access(self.resource_type, program, reads);
+        // These differences may be the effects of our own unfinished write.
+        values.retain(|change| !self.may_still_change(change.name()));
+        entries.retain(|entry| self.creation() == Creation::Complete && !self.ownership.holds(entry));
+        Unaccepted { values, entries }
+    }
+
+    /// The note for the state that replaces this one.
+    pub(crate) fn note(&self, changes: &Unaccepted, run: &str) -> Option<Value> {
+        let names = changes.values.iter().map(Change::name).chain(changes.entries.iter().map(|it| it.name.as_str()));
+        let former = BTreeSet::from_iter(names)
+            .into_iter()
+            .map(|name| (name, self.outputs.get(name).cloned().unwrap_or_default()));
+        (!changes.is_empty()).then(|| Value::object([(RUN, run.into()), (FORMER, Value::object(former))]))
+    }
+
+    pub(crate) fn with_note(self, note: Option<Value>) -> Self {
+        Self { note, ..self }
+    }
+
+    /// Takes the changes that the read `before` a write had out of the outputs. The effects of that write stay.
+    pub(crate) fn without_changes(self, changes: &Unaccepted, before: &Map) -> Self {
+        if changes.is_empty() {
+            return self;
+        }
+        let mut outputs = self.outputs.clone();
+        for change in &changes.values {
+            let is_untouched = match [before, &self.outputs].map(|read| value_at(read, &change.path())) {
+                [Some(before), Some(after)] => change.is_same(before, after),
+                [before, after] => before == after,
+            };
+            if is_untouched {
+                change.undo(&mut outputs);
+            }
+        }
+        for entries in changes.entries.chunk_by(|one, other| one.name == other.name) {
+            let (list, ids) = (entries[0].list, BTreeSet::from_iter(entries.iter().map(|entry| entry.id.as_str())));
+            if let Some(Value::Array(items)) = outputs.get_mut(&entries[0].name).map(unsecret_mut) {
+                items.retain(|item| !ids.contains(list.key(item).id()));
+            }
+        }
+
+        // The origins are those of the true read, at the indexes of the entries that are left.
+        let inputs = self.inputs.clone().unwrap_or_default();
+        let unwritten = self.unwritten.follow(self.object(), (&self.outputs, &outputs), &inputs, Cause::Unknown);
+        Self { outputs, unwritten, ..self }
+    }
+}
+
+fn former<'v>(note: Option<&'v Value>, run: &str) -> Option<&'v Map> {
+    let note = note?.unsecret();
+    note.get(FORMER)?.as_object().filter(|_| note.get(RUN).and_then(Value::as_str) == Some(run))
+}

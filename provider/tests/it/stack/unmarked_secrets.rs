@@ -1,0 +1,211 @@
+//! Secrets that no program has marked, or that have lost their mark, stay out of the state's clear text.
+
+use serde_json::{Value as Json, json};
+use value::{Map, Value};
+
+use super::driver::{Fault, Resource, Stack, database, function, resource, role};
+
+const CANARY: &str = "Zk3Jq8Lm2Xv9";
+/// The detector takes this for a harmless word.
+const WORD: &str = "summertime";
+
+fn secret(text: &str) -> Json {
+    json!({"4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", "value": text})
+}
+
+fn with_variables(variables: Json) -> Resource {
+    function("worker").with("environment", json!({"variables": variables}))
+}
+
+fn set_variables(stack: &Stack, variables: Json) {
+    stack.cloud.change("worker", json!({"Environment": {"Variables": variables}}));
+}
+
+fn has_in_clear(properties: &Map, text: &str) -> bool {
+    fn within(value: &Value, text: &str) -> bool {
+        match value {
+            Value::String(string) => string.contains(text),
+            Value::Array(items) => items.iter().any(|item| within(item, text)),
+            Value::Object(members) => has_in_clear(members, text),
+            _ => false,
+        }
+    }
+    properties.values().any(|value| within(value, text))
+}
+
+#[track_caller]
+fn assert_encrypted(stack: &Stack, text: &str) {
+    let sides = || stack.state.iter().flat_map(|entry| [&entry.inputs, &entry.outputs]);
+    assert!(!sides().any(|side| has_in_clear(side, text)), "{:?}", Vec::from_iter(sides()));
+    assert!(sides().flat_map(Map::values).any(|it| it.any(&|part| part.as_str().is_some_and(|it| it.contains(text)))));
+}
+
+#[test]
+fn credential_that_someone_adds_is_secret_and_other_values_are_not() {
+    for program in [with_variables(json!({"LEVEL": "info"})), function("worker")] {
+        let edited = program.clone().with("description", json!("edited"));
+        let runs: [&dyn Fn(&mut Stack); 3] = [
+            &|stack| _ = stack.refresh().succeeds().never_mentions(CANARY),
+            &|stack| _ = stack.up(&edited).succeeds().never_mentions(CANARY),
+            &|stack| {
+                stack.cloud.fail_next("update", Fault::Halfway);
+                stack.up(&edited).fails_with(&["denied"]).never_mentions(CANARY);
+            },
+        ];
+        for run in runs {
+            let mut stack = Stack::deployed(&program);
+            set_variables(&stack, json!({"DB_PASSWORD": CANARY, "STAGE": "blue"}));
+            run(&mut stack);
+            assert_encrypted(&stack, CANARY);
+            assert!(has_in_clear(&stack.current().outputs, "blue"));
+        }
+    }
+}
+
+#[test]
+fn text_that_someone_replaces_with_a_credential_is_secret_after_an_update() {
+    let parameter = resource("ssm:Parameter", json!({"name": "db", "type": "String", "value": "none"}));
+    let mut stack = Stack::deployed(&parameter);
+    stack.cloud.change("db", json!({"Value": CANARY}));
+    stack.up(&parameter.with("description", json!("edited"))).succeeds();
+    assert_encrypted(&stack, CANARY);
+}
+
+#[test]
+fn value_that_the_program_has_in_clear_stays_readable() {
+    let mut stack = Stack::deployed(&with_variables(json!({"BUILD": CANARY})));
+    set_variables(&stack, json!({"STAGE": "blue"}));
+    stack.refresh().succeeds();
+    assert!(!stack.current().outputs["environment"].contains_secret());
+}
+
+#[test]
+fn import_encrypts_credentials_and_any_program_takes_it_over_without_a_write() {
+    for value in [secret(CANARY), json!(CANARY)] {
+        let program = resource("ssm:Parameter", json!({"name": "db", "type": "String", "value": value}));
+        let mut stack = Stack::deployed(&program);
+        stack.state.clear();
+        stack.import(&program, "db");
+        assert_encrypted(&stack, CANARY);
+        stack.drift_job().reports_drift(&[]);
+        stack.up(&program).succeeds().writes(&[]);
+        assert_eq!(has_in_clear(&stack.current().outputs, CANARY), value.is_string());
+    }
+
+    let details = json!({"client_id": "shop", "client_secret": WORD});
+    let inputs = json!({"userPoolId": "pool", "providerName": "Google", "providerType": "Google"});
+    let provider = resource("cognito:UserPoolIdentityProvider", inputs).with("providerDetails", details);
+    let mut stack = Stack::deployed(&provider);
+    assert_encrypted(&stack, WORD);
+    stack.drift_job().reports_drift(&[]);
+    stack.up(&provider).changes_nothing();
+}
+
+#[test]
+fn import_omits_a_generated_credential_from_its_inputs() {
+    let key = |value: Json| resource("apigateway:ApiKey", json!({"name": "shop"})).with("value", value);
+    for (value, step) in [(Json::Null, "same"), (json!(CANARY), "same"), (json!("another-key"), "replace")] {
+        let mut stack = Stack::disposable(&key(json!(CANARY)));
+        let id = stack.state.remove(0).id;
+        stack.import(&key(Json::Null), &id);
+        assert!(!stack.current().inputs.contains_key("value"));
+        assert_encrypted(&stack, CANARY);
+        stack.preview(&key(value)).succeeds().plans(&[step]);
+    }
+}
+
+#[test]
+fn plain_password_is_encrypted_and_an_existing_one_costs_an_update_without_a_write() {
+    let directory = json!({"name": "corp.example.com", "size": "Small", "password": WORD, "vpcSettings": {"vpcId": "v", "subnetIds": []}});
+    for program in
+        [database("db").with("masterUserPassword", json!(WORD)), resource("directoryservice:SimpleAd", directory)]
+    {
+        let mut stack = Stack::deployed(&program);
+        assert_encrypted(&stack, WORD);
+
+        // As an earlier release has stored it.
+        fn reveal(value: &mut Value) {
+            *value = std::mem::take(value).into_unsecret();
+            value.each_child_mut(reveal);
+        }
+        let entry = stack.current();
+        entry.inputs.values_mut().chain(entry.outputs.values_mut()).for_each(reveal);
+        stack.drift_job().reports_drift(&[]);
+        stack.up(&program.clone().replaced_on_changes()).succeeds().plans(&["update"]).writes(&[]);
+        assert_encrypted(&stack, WORD);
+        stack.up(&program).changes_nothing();
+    }
+}
+
+#[test]
+fn secret_stays_marked_when_it_is_restored_or_copied() {
+    let mut stack = Stack::deployed(&with_variables(json!({"GREETING": secret(WORD), "LEVEL": "info"})));
+    set_variables(&stack, json!({"COPY": WORD}));
+    stack.refresh().succeeds();
+    assert_encrypted(&stack, WORD);
+
+    set_variables(&stack, json!({"COPY": null, "GREETING": null}));
+    for _ in 0..2 {
+        stack.refresh().succeeds();
+    }
+    set_variables(&stack, json!({"GREETING": WORD}));
+    stack.refresh().succeeds();
+    assert_encrypted(&stack, WORD);
+    assert!(has_in_clear(&stack.current().outputs, "info"));
+
+    // A program without the secret ends that.
+    stack.up(&with_variables(json!({"LEVEL": "info"}))).succeeds();
+    set_variables(&stack, json!({"STAGE": "blue"}));
+    stack.refresh().succeeds();
+    assert!(has_in_clear(&stack.current().outputs, "blue"));
+}
+
+#[test]
+fn output_that_contains_a_secret_is_secret_unless_the_secret_is_public() {
+    for (text, is_secret) in
+        [("project-x", true), ("123456789012", false), ("eu-west-1", false), ("worker-one", false), ("role", false)]
+    {
+        let mut stack = Stack::deployed(&role("worker-one").with("description", secret(text)));
+        stack
+            .cloud
+            .change("worker-one", json!({"Arn": "arn:aws:iam:eu-west-1:123456789012:role/project-x/worker-one"}));
+        stack.refresh().succeeds();
+        assert_eq!(stack.current().outputs["arn"].is_secret(), is_secret, "{text}");
+    }
+}
+
+#[test]
+fn parent_hides_what_a_separate_resource_may_have_as_a_secret() {
+    let rule = |cidr: &str| json!({"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "CidrIp": cidr});
+    let own = json!([{"ipProtocol": "tcp", "fromPort": 22, "toPort": 22, "cidrIp": "10.0.0.0/8"}]);
+    let group = resource("ec2:SecurityGroup", json!({"groupDescription": "web", "securityGroupIngress": own}));
+    let mut stack = Stack::deployed(&group);
+    let id = stack.first_id();
+    stack.cloud.change(&id, json!({"SecurityGroupIngress": [rule("10.0.0.0/8"), rule("203.0.113.7/32")]}));
+    stack.refresh().succeeds().warns(&["fromPort: 22"]).never_mentions("203.0.113.7");
+    assert_encrypted(&stack, "203.0.113.7");
+
+    // The list stays readable when that rule goes.
+    stack.cloud.change(&id, json!({"SecurityGroupIngress": [rule("10.0.0.0/8"), rule("0.0.0.0/0")]}));
+    stack.refresh().succeeds().warns(&["0.0.0.0/0"]);
+    assert!(!stack.current().outputs["securityGroupIngress"].contains_secret());
+
+    let mut stack = Stack::deployed(&role("worker"));
+    let document = json!({"Statement": [{"Resource": WORD}]});
+    stack.cloud.change("worker", json!({"Policies": [{"PolicyName": "partner", "PolicyDocument": document}]}));
+    stack.up(&role("worker").with("description", json!("edited"))).succeeds().warns(&["partner"]);
+    assert_encrypted(&stack, WORD);
+}
+
+#[test]
+fn third_partys_generated_credential_is_secret() {
+    let client = resource(
+        "index:ExtensionResource",
+        json!({"type": "AWS::Logs::LogGroup", "properties": {"LogGroupName": "a"}}),
+    );
+    let mut stack = Stack::deployed(&client);
+    stack.cloud.change("a", json!({"ClientSecret": WORD}));
+    stack.refresh().succeeds().reports_drift(&[]);
+    assert_encrypted(&stack, WORD);
+    assert!(has_in_clear(&stack.current().outputs, "arn:aws:logs"));
+}
