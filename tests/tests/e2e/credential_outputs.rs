@@ -91,7 +91,7 @@ async fn every_way_to_read_a_credential_marks_it() {
         for outputs in [&found, &refreshed.state, &imported.state, &extension.state] {
             assert!(is_marked(outputs), "{token}: {outputs}");
         }
-        assert_eq!(is_marked(&imported.inputs), token != "mediapackage:Channel", "{}", imported.inputs);
+        assert!(!imported.inputs.to_string().contains(CANARY), "{}", imported.inputs);
         assert_eq!(resource.diff(&imported, &imported.inputs).await.changes, 1, "{token}: not DIFF_NONE");
         let again = resource.refresh(&refreshed).await.unwrap();
         assert_eq!((&refreshed.inputs, &again.inputs), (&created.inputs, &created.inputs), "{token}");

@@ -152,7 +152,7 @@ async fn message_about_a_rotated_value_has_neither_encoding() {
 }
 
 #[tokio::test]
-async fn copy_of_a_plain_string_stays_plain_beside_a_secret_one() {
+async fn plain_string_stays_plain_beside_a_secret_one() {
     for case in cases() {
         let extended = |mut rules: Json, strings: Json| {
             let rule = json!({"name": "b", "statement": {"byteMatchStatement": strings}});
@@ -164,6 +164,6 @@ async fn copy_of_a_plain_string_stays_plain_beside_a_secret_one() {
 
         let deployment = Deployment::new(History::Created, case.token, &program, &live).await;
         assert_hidden(&deployment);
-        assert!(format!("{:?}", deployment.state).contains("L2FkbWlu"));
+        assert!(format!("{:?}", deployment.state).contains("/admin"));
     }
 }

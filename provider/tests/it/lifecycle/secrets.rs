@@ -80,12 +80,12 @@ fn secret_renamed_out_of_band_stays_secret() {
         variables(json!({ "TOKEN_2": { "$secret": "canary" }, "A": "1" })),
     );
 
-    // While the secret is under its original key, other keys stay plain.
+    // Another key may have a copy, also while the secret is under its own.
     check(
         types::function(),
         variables(json!({ "TOKEN": { "$secret": "canary" } })),
         json!({ "Environment": { "Variables": { "TOKEN": "canary", "B": "2" } } }),
-        variables(json!({ "TOKEN": { "$secret": "canary" }, "B": "2" })),
+        variables(json!({ "TOKEN": { "$secret": "canary" }, "B": { "$secret": "2" } })),
     );
 
     // In free-form objects, at any depth, and with secrets deeper down.

@@ -140,11 +140,11 @@ async fn a_foreign_url_is_shown_without_its_token() {
     let mut stack = Deployment::deployed("sns:Topic", &json!({ "topicName": "t" })).await;
     stack.list("/Subscription").push(subscription.clone());
     stack.next_run().refresh().await.assert_warning(&["{protocol: https, endpoint: [secret]}"]);
-    // An import cannot tell which entries are foreign.
+    // An import cannot tell which entries are foreign, but the address has a password.
     let mut stack =
         Deployment::imported("sns:Topic", &json!({ "TopicName": "t", "Subscription": [subscription] })).await;
     stack.up(&json!({ "topicName": "t" })).await;
-    assert!(stack.aws().warnings.concat().contains("{protocol: https, endpoint: https://a.test/…}"));
+    assert!(stack.aws().warnings.concat().contains("{protocol: https, endpoint: [secret]}"));
 }
 
 #[tokio::test]

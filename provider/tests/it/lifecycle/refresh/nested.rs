@@ -23,7 +23,7 @@ async fn secret_moved_out_of_band_stays_secret() {
             types::function(),
             environment(json!({ "TOKEN": { "$secret": "old" } })),
             live(json!({ "TOKEN": "canary", "B": "2" })),
-            environment(json!({ "TOKEN": { "$secret": "canary" }, "B": "2" })),
+            environment(json!({ "TOKEN": { "$secret": "canary" }, "B": { "$secret": "2" } })),
         ),
         (
             database(),
