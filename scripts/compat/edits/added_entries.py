@@ -118,7 +118,8 @@ def expectation(schema: Schema, path: Steps, live: list[Any], is_removed: bool) 
     if semantics.shared_list(schema, path):
         return "an entry of a shared list", (CARRIED, WARNED), False
     if not any("items" in rule for rule in schema.at(path)):
-        return "an entry in free-form JSON", (DROPPED,), False
+        # The plan shows the removal of the whole list.
+        return "an entry in free-form JSON", (STOPPED, DROPPED) if is_removed else (STOPPED,), True
     if semantics.are_attributes(schema, path, live):
         return "an attribute that AWS has added", (DROPPED,), False
     if is_removed:

@@ -8,12 +8,14 @@ from typing import Any
 from engine import State, as_go_state
 
 from . import added_entries, altered_reads, ignored_values
-from .documents import Json, differences, get, put
-from .oracle import Update
+from .documents import Json, differences, get, pointer, put
+from .oracle import Finding, Update
 from .programs import SET, Edit, edits
-from .resource import CHANGED_OUTSIDE, CREATED, GO_STATE, IMPORTED, ORIGINS, Resource
-from .results import Trial, judge
+from .resource import CHANGED_OUTSIDE, CREATED, GO_STATE, IMPORTED, ORIGINS, Outcome, Resource
+from .results import RECORDED, Trial, judge, trial
 from .schema import Schema, touches
+
+OVERWRITE = "would overwrite changes that were made outside the program"
 
 
 def trials(resource: Resource, schema: Schema, origins: Sequence[str] = ORIGINS) -> list[Trial]:
@@ -29,13 +31,24 @@ def trials(resource: Resource, schema: Schema, origins: Sequence[str] = ORIGINS)
                 schema, resource.program, edit, resource.live, first_read, origin not in (GO_STATE, IMPORTED)
             )
             outcome = resource.update(as_go_state(state) if origin == GO_STATE else state, update.new)
-            results.append(judge(resource, update, outcome, origin))
+            is_changed = get(first_read, edit.path[:1]) != get(resource.live, edit.path[:1])
+            if is_changed and outcome.patch is None and OVERWRITE in outcome.error:
+                results.append(stopped(resource, state, edit, outcome)._replace(origin=origin))
+            else:
+                results.append(judge(resource, update, outcome, origin))
     return [
         *results,
         *added_entries.trials(resource, schema, programs),
         *ignored_values.trials(resource, schema, programs),
         *altered_reads.trials(resource, schema, programs, origins),
     ]
+
+
+def stopped(resource: Resource, state: State, edit: Edit, outcome: Outcome) -> Trial:
+    """An edit may stop at a change in AWS, if the advised refresh lets it through."""
+    error = resource.update(resource.refresh(state), edit.applied(resource.program)).error
+    kind = "the advised refresh does not help" if error else "stops at a change in AWS"
+    return trial(resource, RECORDED, edit, outcome, [Finding(not error, kind, pointer(edit.path), error)])
 
 
 def initial_state(resource: Resource, origin: str, first_read: Json) -> State | None:
