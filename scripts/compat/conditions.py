@@ -224,6 +224,18 @@ def credential(it: Difference, type_: ResourceType) -> bool:
     return revealed(it.ours) in (it.theirs, stored)
 
 
+@condition
+def only_marked(it: Difference, _: ResourceType) -> bool:
+    """Our value is theirs, as a secret."""
+    return is_secret(it.ours) and bool(revealed(it.ours) == it.theirs)
+
+
+@condition
+def omitted_credential(it: Difference, type_: ResourceType) -> bool:
+    """A property that credentials.tsv lists, and that we omit."""
+    return it.ours == ABSENT and (type_.metadata.get("cf"), tuple(names(subject(it)))) in credentials()
+
+
 @cache
 def credentials() -> set[tuple[str, tuple[str, ...]]]:
     lines = (ROOT / "cf-schemas/semantics/credentials.tsv").read_text(encoding="utf-8").splitlines()
