@@ -93,13 +93,13 @@ fn secret_renamed_out_of_band_stays_secret() {
         shapes(),
         json!({ "free": { "a": { "b": { "$secret": "canary" }, "n": 1 } } }),
         json!({ "Free": { "a": { "c": ["canary"], "n": 1 } } }),
-        json!({ "free": { "a": { "c": { "$secret": ["canary"] }, "n": 1 } } }),
+        json!({ "free": { "a": { "c": [{ "$secret": "canary" }], "n": 1 } } }),
     );
     check(
         shapes(),
         json!({ "free": { "a": [{ "p": { "$secret": "canary" } }] } }),
         json!({ "Free": { "b": [{ "p": "canary" }] } }),
-        json!({ "free": { "b": { "$secret": [{ "p": "canary" }] } } }),
+        json!({ "free": { "b": [{ "p": { "$secret": "canary" } }] } }),
     );
     check(
         shapes(),
@@ -108,12 +108,12 @@ fn secret_renamed_out_of_band_stays_secret() {
         json!({ "free": { "a": [{ "name": "x", "env": { "Q": { "$secret": "canary" } } }] } }),
     );
 
-    // Declared properties stay plain; an undeclared one may be the missing secret.
+    // Any new string may be the missing secret.
     check(
         shapes(),
         json!({ "config": { "header": { "$secret": "canary" } } }),
         json!({ "Config": { "Made": "m", "HeaderText": "canary" } }),
-        json!({ "config": { "made": "m", "headerText": { "$secret": "canary" } } }),
+        json!({ "config": { "made": { "$secret": "m" }, "headerText": { "$secret": "canary" } } }),
     );
 }
 

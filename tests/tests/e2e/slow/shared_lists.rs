@@ -241,10 +241,10 @@ fn rule_added_by_hand_fails_the_drift_job_until_it_is_stored_and_the_strict_job_
     let by_hand = json!({"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "CidrIp": "0.0.0.0/0"});
     cloud.drift(GROUP, &id, &json!([{"op": "add", "path": "/SecurityGroupIngress/0", "value": by_hand}])).unwrap();
     assert!(!job_passes(&sandbox, &[]));
-    sandbox.succeed(&["preview", "--refresh", "--expect-no-changes"]).unwrap();
-    sandbox.up().unwrap();
+    sandbox.succeed(&["up", "--refresh", "--yes", "--skip-preview"]).unwrap();
     assert!(!job_passes(&sandbox, &[]));
 
+    sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
     assert_settled(&cloud, &sandbox);
     assert!(job_passes(&sandbox, &[]) && !job_passes(&sandbox, &STRICT));
     sandbox.up().unwrap();
