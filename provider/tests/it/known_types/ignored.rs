@@ -155,6 +155,25 @@ async fn a_renamed_entry_stops_the_update_until_a_refresh_has_its_value() {
 }
 
 #[tokio::test]
+async fn a_renamed_entry_does_not_stop_at_an_ignored_default() {
+    let list = List {
+        ignored: "globalSecondaryIndexes[*].provisionedThroughput",
+        live: |it| {
+            let throughput = |units| json!({"ReadCapacityUnits": units, "WriteCapacityUnits": 0});
+            let mut live = (INDEXES.live)(it);
+            for (index, (_, units)) in live["GlobalSecondaryIndexes"].as_array_mut().unwrap().iter_mut().zip(it) {
+                index["ProvisionedThroughput"] = throughput(units);
+            }
+            live
+        },
+        ..INDEXES
+    };
+    let mut deployment = list.deployed(&[("a", 1), ("b", 5)], &[("a", 1), ("b", 5)]).await;
+    let model = deployment.update(&(list.program)(&[("a", 1), ("c", 5)])).await.unwrap();
+    assert_eq!(model["GlobalSecondaryIndexes"][1]["IndexName"], "c");
+}
+
+#[tokio::test]
 async fn the_retry_of_a_failed_update_keeps_the_value_of_aws() {
     for list in LISTS {
         let mut deployment = list.deployed(&[("a", 5)], &[("a", 400)]).await;

@@ -90,6 +90,12 @@ pub(super) struct Loss {
 }
 
 impl Loss {
+    /// Such an entry has nothing to lose, and no refresh would show it.
+    fn is_empty_entry(&self) -> bool {
+        matches!(self.path.segments(), [.., Segment::Index(_)])
+            && self.live.as_ref().and_then(Value::as_object).is_some_and(Map::is_empty)
+    }
+
     /// Whether this is an entry that AWS adds and then rejects, so that every update removes it.
     fn is_rejected_entry(&self, resource: Resource, versions: Versions<&Map>) -> bool {
         let [Segment::Key(name), at, ..] = self.path.segments() else { return false };
@@ -181,7 +187,7 @@ impl<'a> Audit<'a> {
             audit.value(Object::of(resource_type).member(name).1, &site, root.key(name));
         }
         audit.alternatives(versions, origins);
-        audit.losses.retain(|loss| !loss.is_rejected_entry(resource_type.resource, versions));
+        audit.losses.retain(|loss| !loss.is_empty_entry() && !loss.is_rejected_entry(resource_type.resource, versions));
         audit
     }
 

@@ -39,6 +39,8 @@ pub(crate) struct Preserved {
     pub(crate) paths: Vec<PreservedPath>,
     /// The lists in which a live element has no partner, and an ignored value that has changed since the last refresh.
     pub(crate) blocking: Vec<String>,
+    /// Those in which the stored read already differs from the inputs, which may only be AWS's form of them.
+    doubtful: Vec<PropertyPath>,
 }
 
 pub(crate) struct PreservedPath {
@@ -95,6 +97,13 @@ impl Preserved {
         let mut new = write.new.clone();
         let transforms = EditTransforms::of(resource_type, write.old, write.new);
         found.members(&mut new, Shape::Declared(Object::of(resource_type)), &patterns, &site, transforms.root());
+        if !found.doubtful.is_empty() {
+            // The step of a stop is a refresh, which only helps with drift.
+            let drifted = state.with_certain_drift(write.old, write.live);
+            let has_drifted = |path: &&PropertyPath| matches!(path.segments(), [Segment::Key(name), ..] if !is_equal(write.old.get(name), drifted.get(name)));
+            found.blocking.extend(found.doubtful.iter().filter(has_drifted).map(PropertyPath::to_string));
+            found.blocking.dedup();
+        }
         if found.paths.is_empty() && found.blocking.is_empty() {
             return None;
         }
@@ -261,8 +270,10 @@ impl Preserved {
                 };
 
                 let is_as_stored = (0..stored.len()).any(|read| is_version(read) && is_as_in(&reads, read));
-                if !is_as_stored || old_to_live.first_index(at).is_some_and(|index| !is_as_in(&olds, index)) {
+                if !is_as_stored {
                     self.blocking.push(site.path.to_string());
+                } else if old_to_live.first_index(at).is_some_and(|index| !is_as_in(&olds, index)) {
+                    self.doubtful.push(site.path.clone());
                 }
             }
             self.blocking.dedup();
