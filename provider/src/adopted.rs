@@ -62,7 +62,9 @@ impl Adopted {
     /// The engine copies an ignored input into the program's, so those properties stay whole.
     #[must_use]
     pub fn without_secret_inputs(mut self, is_ignored: impl Fn(&str) -> bool) -> Self {
-        first_program::omit_secrets(&mut self.inputs, is_ignored);
+        if !first_program::omit_secrets(&mut self.inputs, is_ignored).is_empty() {
+            annotations::mark_omitted_secrets(&mut self.inputs);
+        }
         self
     }
 

@@ -9,6 +9,7 @@ use provider::adopted::Adopted;
 use provider::lifecycle::Settings;
 use provider::model::detector::{self, Detector};
 use provider::model::place::{Object, Shape};
+use provider::state::checkpoint;
 use value::{Map, PropertyPath, Segment, Value};
 
 use super::deployed::Deployed;
@@ -340,7 +341,9 @@ impl Reconciler<'_> {
     fn add_import(&mut self, token: &str, name: String, state: Option<(&String, Adopted)>, context: &Context<'_>) {
         let (id, state) = state.unzip();
         let (inputs, outputs) = state.map(|state| (state.inputs, state.outputs)).unwrap_or_default();
-        let is_public = |id: &&String| !context.scope.unknowns.leaks(id) && !has_secret_input(id, &inputs);
+        // Only the checkpoint has the secret inputs.
+        let complete = checkpoint::inputs(&outputs).unwrap_or(&inputs);
+        let is_public = |id: &&String| !context.scope.unknowns.leaks(id) && !has_secret_input(id, complete);
         self.result.public_ids.extend(id.filter(is_public).cloned());
         let (token, parent) = (token.to_owned(), context.parent.map(str::to_owned));
         self.result.imports.push(Import { token, name, id: id.cloned(), parent, inputs, outputs });

@@ -44,6 +44,7 @@ impl Provider {
         };
 
         // `pulumi import` checks the inputs that Read has returned.
+        let lacks_secrets = annotations::has_omitted_secrets(&check.news);
         let is_import = annotations::unmark_import_inputs(&mut check.news);
         listed::unmark(&mut check.news);
         run.questions.note_activity();
@@ -104,6 +105,10 @@ impl Provider {
             Kind::Object => Box::pin(self.cancelable(object::check(&mut check))).await,
         };
         let mut checked = checked.map_err(failed)?;
+        // The converter has checked the whole inputs, and the first program supplies their secrets again.
+        if lacks_secrets {
+            checked = CheckResult { inputs: checked.inputs, ..CheckResult::default() };
+        }
 
         // New content replaces an object, which the engine then checks twice.
         if matches!(kind, Kind::Object) {

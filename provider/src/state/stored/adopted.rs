@@ -7,6 +7,7 @@ use crate::compare::pairing::{By, Pairs};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::model::writes;
+use crate::state::credentials;
 use crate::state::last_write::LastWrite;
 use crate::state::origins::Origins;
 
@@ -28,7 +29,21 @@ impl StoredState {
         let mut state = Self::resumed(resource_type, declared, live.clone());
         state.last_write = Some(LastWrite::default());
         keep_optional(&mut state.expected, &state.outputs, Object::of(resource_type));
-        state.drifted(&live)
+        let mut actual = state.drifted(&live);
+        unmark_edited(declared, &mut actual);
+        credentials::mark(resource_type.cfn_type(), &mut actual);
+        actual
+    }
+}
+
+/// Unmarks the strings that replace a clear one of `declared`. The converter knows more about those than a refresh does.
+fn unmark_edited(declared: &Map, actual: &mut Map) {
+    for (name, value) in actual {
+        match (declared.get(name), value) {
+            (Some(Value::Object(declared)), Value::Object(actual)) => unmark_edited(declared, actual),
+            (Some(Value::String(_)), value) => *value = value.unsecret().clone(),
+            _ => {}
+        }
     }
 }
 

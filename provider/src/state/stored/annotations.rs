@@ -17,6 +17,8 @@ use crate::state_keys::{
 /// How long a replaced state is kept. No call reports its deletion to the state that replaced it.
 pub(crate) const RETENTION: Duration = Duration::from_hours(30 * 24);
 pub(crate) const MAX_PREVIOUS: usize = 3;
+/// A value of [`UNCLAIMED`] in the engine's inputs.
+const WITHOUT_SECRETS: &str = "withoutSecrets";
 
 /// It has no `Debug`, because earlier states contain secrets.
 #[derive(Clone, Default)]
@@ -144,6 +146,15 @@ pub(crate) fn mark_claimed_at(outputs: &mut Map, now: Duration) {
 /// program's inputs, which lack this mark.
 pub(crate) fn mark_import_inputs(inputs: &mut Map) {
     inputs.insert(UNCLAIMED.to_owned(), true.into());
+}
+
+/// Adds to the mark of [`mark_import_inputs`] that the inputs lack their secrets.
+pub(crate) fn mark_omitted_secrets(inputs: &mut Map) {
+    inputs.insert(UNCLAIMED.to_owned(), WITHOUT_SECRETS.into());
+}
+
+pub(crate) fn has_omitted_secrets(inputs: &Map) -> bool {
+    inputs.get(UNCLAIMED).and_then(Value::as_str) == Some(WITHOUT_SECRETS)
 }
 
 /// Removes the mark of [`mark_import_inputs`], and returns whether it was there.

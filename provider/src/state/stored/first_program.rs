@@ -44,6 +44,10 @@ impl AssumedPaths {
         true
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     /// Reads a stored list. A malformed path counts as absent, which hides nothing.
     pub(crate) fn parse(stored: &Value) -> Self {
         let paths = stored.unsecret().as_array().unwrap_or_default().iter().filter_map(Value::as_str);
