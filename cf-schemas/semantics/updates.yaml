@@ -1268,7 +1268,8 @@ rejected-defaults:
     source: https://github.com/pulumi/pulumi-aws-native/issues/1711
     evidence: inferred
 
-# Values that AWS fills in and that the handler then needs. They stay beside a change, also in a second attempt.
+# Values that AWS fills in and that the handler then needs, or whose removal opens access. They stay beside a change,
+# also in a second attempt.
 kept:
   # The source shows that an update needs the endpoint's three settings if the read has them.
   - type: AWS::EKS::Cluster
@@ -1283,6 +1284,15 @@ kept:
   - type: AWS::IAM::OIDCProvider
     paths: [ThumbprintList]
     source: https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/2092
+    evidence: inferred
+  # S3 turns all four settings on at creation, and turns off each one that a request omits.
+  - type: AWS::S3::AccessPoint
+    paths: [PublicAccessBlockConfiguration]
+    source: S3 API reference, PublicAccessBlockConfiguration
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: [PublicAccessBlockConfiguration]
+    source: S3 API reference, PutPublicAccessBlock
     evidence: inferred
 
 # Top-level versions and sizes that AWS never lowers. A refresh keeps the program's value if AWS has a higher one, and

@@ -65,7 +65,9 @@ def read_review() -> list[Decision]:
             continue
         cells = line.split("\t")
         if len(cells) != 4 or cells[0] not in ("secret", "plain", "key") or not all(cells):
-            sys.exit(f"{REVIEW.name}:{number}: expected `secret`, `plain` or `key`, a type, a path and a reason, between tabs")
+            sys.exit(
+                f"{REVIEW.name}:{number}: expected `secret`, `plain` or `key`, a type, a path and a reason, between tabs"
+            )
         try:
             pattern = re.compile(f"(?:{cells[1]}) (?:{cells[2]})")
             map_key = Row(cells[1], cells[2], "input") if cells[0] == "key" else None

@@ -101,7 +101,8 @@ impl Lifecycle<'_> {
         for list in shared_lists::all().iter().filter(|list| list.grants_access()) {
             if let Some((_, owner)) = list.separate.filter(|(separate, _)| *separate == cfn_type) {
                 let owner = live.iter().find(|(name, _)| name.eq_ignore_ascii_case(owner)).map(|(_, owner)| owner);
-                announce(list, owner, &live.clone().into());
+                // The owner's entry may lack a part that only the separate resource's read has.
+                [live, program].into_iter().for_each(|entry| announce(list, owner, &entry.clone().into()));
             }
         }
 

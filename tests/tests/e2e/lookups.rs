@@ -137,14 +137,17 @@ async fn added_subnets_do_not_move_the_default_ones_and_a_missing_vpc_has_advice
 #[tokio::test]
 async fn folder_listing_is_sorted_and_a_missing_folder_is_an_error() {
     let ((_cloud, provider), folder) = (Provider::on_emulator(json!({})).await, tempfile::tempdir().unwrap());
-    for name in ["b/ü x.css", "b.html", ".well-known/id", ".pulumi/state", ".git/HEAD", "b/.env.local"] {
+    for name in ["b/ü x.css", "b.html", ".well-known/id", ".pulumi/state", ".git/HEAD", ".ssh/id", "b/.env.local"] {
         std::fs::create_dir_all(folder.path().join(name).parent().unwrap()).unwrap();
         std::fs::write(folder.path().join(name), "").unwrap();
     }
     let list = async |path: Json| provider.invoke("index:listFiles", json!({"path": path})).await;
     assert_eq!(list(json!(folder.path())).await.unwrap()["files"], json!([".well-known/id", "b.html", "b/ü x.css"]));
     let all = provider.invoke("index:listFiles", json!({"path": folder.path(), "includePrivate": true})).await;
-    assert_eq!(all.unwrap()["files"], json!([".git/HEAD", ".well-known/id", "b.html", "b/.env.local", "b/ü x.css"]));
+    assert_eq!(
+        all.unwrap()["files"],
+        json!([".git/HEAD", ".ssh/id", ".well-known/id", "b.html", "b/.env.local", "b/ü x.css"])
+    );
     for path in [json!(folder.path().join("none")), json!(folder.path().join("b.html")), json!("")] {
         assert_error(list(path).await, "is not a folder");
     }

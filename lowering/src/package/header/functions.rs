@@ -146,7 +146,11 @@ fn get_permissions() -> (String, FunctionSpec) {
 
 fn list_files() -> (String, FunctionSpec) {
     let inputs = [
-        ("includePrivate", TypeSpec::Boolean, "Whether to list `.git` and the names that start with `.env` too."),
+        (
+            "includePrivate",
+            TypeSpec::Boolean,
+            "Whether to list `.aws`, `.env*`, `.git`, `.git-credentials` and `.ssh` too.",
+        ),
         ("path", TypeSpec::String, "The folder, relative to the program."),
     ];
     let outputs =

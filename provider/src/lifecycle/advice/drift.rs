@@ -9,8 +9,8 @@ use crate::state::stored::unaccepted::Unaccepted;
 pub(in crate::lifecycle) fn unaccepted(changes: &Unaccepted, urn: &Urn) -> Option<String> {
     (!changes.is_empty()).then(|| {
         format!(
-            "AWS has changes that the program does not set: {}.\n  \
-             This run neither undoes nor accepts them, so a drift job still fails.\n  \
+            "AWS has changed values or items that the program lacks: {}.\n  \
+             This run neither undoes nor accepts them, whatever its diff of outputs shows, so a drift job still fails.\n  \
              next step: undo them in AWS, set them in the program, or accept them with `{}`.",
             Vec::from_iter(changes.paths()).join(", "),
             Pulumi::for_step(urn).refresh_one(urn)

@@ -19,7 +19,7 @@ pub(in crate::lifecycle) fn new_entries(state: &StoredState, earlier: &Map) -> O
             "AWS has new items that this resource does not list inline, {}.\n  \
              Updates preserve them. They are expected if a separate resource or an AWS service manages them, and \
              otherwise you can delete them in AWS.\n  \
-             `pulumi up --refresh` accepts only the rules and policies of this stack's own resources, and \
+             If they fail a drift job, `pulumi up --refresh` accepts those of this stack's own resources, and \
              `pulumi refresh` accepts all.",
             lists.join("; ")
         )

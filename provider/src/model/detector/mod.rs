@@ -29,8 +29,9 @@ pub fn is_credential(name: &str, text: &str) -> bool {
 
 /// Whether text is a credential by its name alone.
 pub(crate) fn is_named_credential(name: &str, text: &str) -> bool {
-    // `credentials` is often the ARN of a role.
-    names::is_credential(name) && !text.is_empty() && !text.starts_with("arn:")
+    // `credentials` is often the ARN of a role, and `USE_TOKEN` a switch.
+    let is_switch = ["true", "false"].iter().any(|word| text.eq_ignore_ascii_case(word));
+    names::is_credential(name) && !text.is_empty() && !text.starts_with("arn:") && !is_switch
 }
 
 /// Whether a free value must stay out of files.

@@ -32,6 +32,8 @@ const MAX_PARTS: u64 = 9000;
 const LARGE_FILE_BYTES: u64 = 3 << 30;
 const LINKED: &str = "-linked";
 const MAX_LISTED_FILES: usize = 100_000;
+/// The names that hold credentials or history, which a site must not publish.
+const PRIVATE: [&str; 5] = [".aws", ".env*", ".git", ".git-credentials", ".ssh"];
 const CANCELED: &str = "the call was canceled";
 
 /// A part that is not the last one.
@@ -100,7 +102,7 @@ pub(crate) async fn list_files(folder: &str, includes_private: bool) -> Result<V
         if path.is_empty() || !Path::new(&path).is_dir() {
             return Err(format!("{path:?} is not a folder; check the path, which is relative to the program"));
         }
-        let exclude = Patterns::of(if includes_private { &[] } else { &[".git", ".env*"] });
+        let exclude = Patterns::of(if includes_private { &[] } else { &PRIVATE });
         let rules = Rules { host: Host::NATIVE, layout: Layout::Copied, exclude: &exclude, reach: &Reach::Folder };
         walk::visit(&archive, rules, &mut |file| {
             names.push(file.name);

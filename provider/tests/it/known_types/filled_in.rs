@@ -50,6 +50,20 @@ async fn a_cluster_keeps_the_endpoint_settings_that_its_handler_needs() {
 }
 
 #[tokio::test]
+async fn a_bucket_keeps_the_public_access_blocks_that_its_program_never_set() {
+    let program = |blocks: Json| json!({"bucketName": "files", "publicAccessBlockConfiguration": blocks});
+    let live = |blocks: Json| json!({"BucketName": "files", "PublicAccessBlockConfiguration": blocks});
+    let before = live(json!({"BlockPublicAcls": true, "BlockPublicPolicy": true}));
+    for (old, after) in [
+        (json!({"bucketName": "files"}), json!({"BlockPublicAcls": true, "BlockPublicPolicy": false})),
+        (program(json!({"blockPublicAcls": true})), json!({"BlockPublicPolicy": false})),
+    ] {
+        let mut deployment = Deployment::new(History::Created, "s3:Bucket", &old, &before).await;
+        assert_eq!(deployment.update(&program(json!({"blockPublicPolicy": false}))).await.unwrap(), live(after));
+    }
+}
+
+#[tokio::test]
 async fn a_conditional_default_goes_only_beside_a_conditional_change() {
     let program = json!({"computeResources": {"type": "EC2", "maxvCpus": 4, "instanceTypes": ["m5"]}});
     let live = json!({"ComputeResources": {

@@ -108,7 +108,7 @@ fn warning_names_each_resource_that_has_the_same_new_entry() {
         outcome.warns(&[
             &format!("resource \"{name}\": AWS has new items"),
             "in policies: logs.",
-            "`pulumi up --refresh` accepts only",
+            "`pulumi up --refresh` accepts those",
         ]);
     }
 }

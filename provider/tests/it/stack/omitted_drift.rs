@@ -208,3 +208,20 @@ fn up_with_refresh_accepts_only_the_entries_of_the_stacks_own_resources() {
     up(&mut stack).succeeds().writes(&[]);
     stack.drift_job().shows(&["+managedPolicyArns[1]", "+policies[0]"]);
 }
+
+#[test]
+fn own_rule_is_accepted_although_its_read_has_more_than_the_groups_entry() {
+    let group = resource("ec2:SecurityGroup", json!({"groupDescription": "web", "securityGroupIngress": []}));
+    let group = group.named("group");
+    let mut stack = Stack::deployed(&group);
+    let id = stack.first_id();
+    let rule = json!({"groupId": id, "ipProtocol": "tcp", "fromPort": 443, "toPort": 443, "cidrIp": "10.0.0.0/8"});
+    let rule = resource("ec2:SecurityGroupIngress", rule).named("https");
+    stack.run().register(&group).register(&rule).finish().succeeds();
+
+    let entry = json!({"IpProtocol": "tcp", "FromPort": 443, "ToPort": 443, "CidrIp": "10.0.0.0/8"});
+    stack.cloud.change(&id, json!({"SecurityGroupIngress": [entry]}));
+    stack.cloud.change(&stack.state[1].id, json!({"SourceSecurityGroupName": "default"}));
+    stack.run().refresh().register(&group).register(&rule).finish().changes_nothing();
+    stack.drift_job().reports_drift(&[]);
+}
