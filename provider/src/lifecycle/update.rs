@@ -441,7 +441,7 @@ impl<T: CloudControl> Updater<'_, T> {
         // The detector marks a whole text, of which AWS may quote only the credential.
         let mut texts = BTreeSet::new();
         reads.iter().flat_map(Map::values).for_each(|value| redact::collect(value, false, &mut texts));
-        let words = texts.iter().flat_map(|text| detector::random_words(text, &|_| false));
+        let words = texts.iter().flat_map(|text| detector::credential_parts(text));
         reads.push(Map::from([(String::new(), words.map(Value::secret).collect())]));
 
         let secrets = Secrets::of(inputs().chain([&self.request.olds]).chain(&reads));

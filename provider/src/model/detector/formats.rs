@@ -26,7 +26,7 @@ pub(super) fn has_credential(text: &str) -> bool {
         word.len() >= MIN_TOKEN_LENGTH && (is_jwt || PREFIXES.split(' ').any(|prefix| word.starts_with(prefix)))
     };
     MARKERS.iter().any(|marker| text.contains(marker))
-        || has_url_with_password(text)
+        || url_passwords(text).next().is_some()
         || text.split(|it| !is_word(it) && it != '.').any(is_token)
         || text.match_indices(['=', ':']).any(|(at, sign)| assigns_credential(&text[..at], sign, &text[at + 1..]))
 }
@@ -35,9 +35,18 @@ fn is_word(character: char) -> bool {
     character.is_ascii_alphanumeric() || matches!(character, '_' | '-')
 }
 
-fn has_url_with_password(text: &str) -> bool {
-    let mut authorities = text.split("://").skip(1).filter_map(|rest| rest.split(['/', ' ', '\n', '"']).next());
-    authorities.any(|it| it.split_once('@').is_some_and(|(user, _)| user.contains(':')))
+/// The passwords of URLs, and the first word of each value that is assigned to a credential's name.
+pub(super) fn passwords(text: &str) -> impl Iterator<Item = &str> {
+    let signs = text.match_indices(['=', ':']);
+    let assigned = signs.filter(|(at, sign)| assigns_credential(&text[..*at], sign, &text[at + 1..]));
+    let is_end = |it: char| it.is_whitespace() || "\"'\\;&,=".contains(it);
+    let values = assigned.filter_map(move |(at, _)| text[at + 1..].split(is_end).find(|word| !word.is_empty()));
+    values.chain(url_passwords(text))
+}
+
+fn url_passwords(text: &str) -> impl Iterator<Item = &str> {
+    let authorities = text.split("://").skip(1).filter_map(|rest| rest.split(['/', ' ', '\n', '"']).next());
+    authorities.filter_map(|it| Some(it.split_once('@')?.0.split_once(':')?.1))
 }
 
 /// Recognizes `Password=x`, `password = "x"` and `"password": "x"`, but neither prose, code nor a placeholder.

@@ -20,7 +20,6 @@ pub use self::identifiers::is_in_identifier;
 pub use self::labeled::has_labeled;
 pub(crate) use self::names::mentions_credential;
 pub use self::names::{is_credential as is_credential_name, is_label, is_value};
-pub(crate) use self::prose::random_words;
 
 /// Whether text is a credential by its name or its format.
 pub fn is_credential(name: &str, text: &str) -> bool {
@@ -32,6 +31,11 @@ pub(crate) fn is_named_credential(name: &str, text: &str) -> bool {
     // `credentials` is often the ARN of a role, and `USE_TOKEN` a switch.
     let is_switch = ["true", "false"].iter().any(|word| text.eq_ignore_ascii_case(word));
     names::is_credential(name) && !text.is_empty() && !text.starts_with("arn:") && !is_switch
+}
+
+/// The parts of a secret text that may be its credential.
+pub(crate) fn credential_parts(text: &str) -> impl Iterator<Item = &str> {
+    prose::random_words(text, &|_| false).chain(formats::passwords(text))
 }
 
 /// Whether a free value must stay out of files.

@@ -13,7 +13,7 @@ pub(super) fn has_random(text: &str, is_public: &dyn Fn(&str) -> bool) -> bool {
     random_words(text, is_public).next().is_some()
 }
 
-pub(crate) fn random_words<'t>(text: &'t str, is_public: &dyn Fn(&str) -> bool) -> impl Iterator<Item = &'t str> {
+pub(super) fn random_words<'t>(text: &'t str, is_public: &dyn Fn(&str) -> bool) -> impl Iterator<Item = &'t str> {
     let words = text.split(|it: char| it.is_whitespace() || "\"'`,;()[]{}<>=".contains(it));
     words.map(|word| word.trim_end_matches(['.', ':'])).filter(|word| word.len() >= MIN_RANDOM_LENGTH).filter(|word| {
         let is_reference =

@@ -182,3 +182,10 @@ fn code_and_documents_are_secret_only_for_a_labeled_credential() {
         assert_eq!(has_secret(type_name, &model), expected, "{model}");
     }
 }
+
+#[test]
+fn parts_of_a_text_include_passwords_that_look_like_words() {
+    let parts = |text| Vec::from_iter(super::credential_parts(text));
+    assert_eq!(parts("log in with password=midsummer, as user=admin"), ["midsummer"]);
+    assert_eq!(parts("postgres://app:midwinter@db/shop"), ["midwinter"]);
+}
