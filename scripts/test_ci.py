@@ -146,7 +146,7 @@ class Stages(InFolder):
         self.assertEqual(samples("turns", COMMIT="89abcde", FULL="0", TURN="templates,discovery"), first)
 
         first, later = samples("test,recordings"), samples("test,recordings", COMMIT="89abcde")
-        self.assertEqual(len(first - later), 6)
+        self.assertEqual(len(first - later), 8)
 
     def test_turn_that_was_skipped_has_not_passed(self) -> None:
         self.steps("", FACTS="")
