@@ -12,6 +12,8 @@ mod labeled;
 mod names;
 mod prose;
 
+use std::net::IpAddr;
+
 use crate::model::place::{Object, Place, Shape};
 use metadata::view::Type;
 use value::{Map, Value};
@@ -126,6 +128,8 @@ impl Search<'_> {
 
     fn value(&self, value: &mut Value, place: Place, context: Context, names: &[&str]) {
         match (place.shape(value), &mut *value) {
+            // A list can have thousands, each of which is new to us if AWS has expanded it.
+            (_, Value::String(text)) if context == Context::Typed && is_address_block(text) => {}
             (_, Value::String(text)) if !matches!(place.ty, Type::Enum(_)) => {
                 let is_withheld = match context {
                     Context::Free => names.iter().any(|name| is_doubtful(name, text)),
@@ -185,6 +189,11 @@ fn context(key: &str, place: Place, shape: Shape, outer: Context) -> Context {
         }
     };
     if is_free { Context::Free } else { Context::Typed }
+}
+
+fn is_address_block(text: &str) -> bool {
+    let block = text.split_once('/');
+    block.is_some_and(|(address, length)| length.parse::<u8>().is_ok() && address.parse::<IpAddr>().is_ok())
 }
 
 fn is_free_form(ty: Type) -> bool {

@@ -189,3 +189,10 @@ fn parts_of_a_text_include_passwords_that_look_like_words() {
     assert_eq!(parts("log in with password=midsummer, as user=admin"), ["midsummer"]);
     assert_eq!(parts("postgres://app:midwinter@db/shop"), ["midwinter"]);
 }
+
+#[test]
+fn only_a_whole_address_block_is_exempt_from_the_search() {
+    let is_secret = |address: &str| has_secret("WAFv2::IPSet", &json!({"Addresses": [address]}));
+    assert!(!is_secret("2001:0db8:85a3:0000:0000:8a2e:0370:7334/128"));
+    assert!(is_secret("10.0.0.0/8 password=summer"));
+}
