@@ -53,6 +53,9 @@ pub(crate) struct Manifest {
     /// Compile has no way to return warnings, so Plan and Apply report them.
     #[serde(default)]
     pub warnings: Vec<String>,
+    /// A null that the runtime cannot send. Plan and Apply fail for it, but not Compile, which a Destroy needs too.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub omitted_null: Option<String>,
     #[serde(default)]
     pub providers: Vec<Provider>,
     #[serde(default)]
@@ -87,6 +90,12 @@ impl Artifact {
 }
 
 impl Manifest {
+    /// Fails if a deployment would send another document than the IR has.
+    pub(crate) fn require_sendable(&self) -> Result<()> {
+        let reason = "the YAML runtime would omit this null; write the document as a string of JSON, or remove the key";
+        self.omitted_null.as_ref().map_or(Ok(()), |location| Err(Error::invalid(location, reason)))
+    }
+
     /// Converts resource names to URNs. Rejects wildcards, and leaves other targets to [`Self::resolve_targets`].
     pub(crate) fn target_urns(&self, targets: &[String]) -> Result<Vec<String>> {
         let resolve = |target: &String| match self.resources.get(target) {

@@ -81,6 +81,7 @@ pub(crate) async fn plan(
     targets: &[String],
     cancel: &CancellationToken,
 ) -> Result<String> {
+    artifact.manifest.require_sendable()?;
     let targets = artifact.manifest.target_urns(targets)?;
     let engine = open(store, artifact, "", cancel).await?;
     let mut plan = Plan::new(&targets);
@@ -102,6 +103,9 @@ pub(crate) async fn deploy(
     let run = async {
         send(Event::phase("prepare", "verifying the artifact and locking the stack"));
         let artifact = block_in_place(|| load(store, &request.artifact_uri, &request.meta))?;
+        if request.action != Action::Destroy {
+            artifact.manifest.require_sendable()?;
+        }
         let targets = artifact.manifest.target_urns(&request.targets)?;
         progress = Progress::new(&targets);
         let engine = open(store, &artifact, &request.meta.backend_uri, cancel).await?;

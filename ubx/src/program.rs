@@ -20,6 +20,8 @@ pub(crate) struct Program {
     /// The values of [`Expr::Encrypted`], by key.
     pub secrets: BTreeMap<String, Json>,
     pub warnings: Vec<String>,
+    /// The property and key of the first null member of free-form JSON, which a YAML host would omit.
+    pub null_in_document: Option<String>,
 }
 
 pub(crate) struct Node {

@@ -4,7 +4,7 @@
 //! converts tag maps to lists and fills in required constants. Unions and enum values are left to the provider.
 //! The keys of a free-form object are data, and stay as written.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
 use package_schema::{NamedType, Object, Package, Property, Type};
@@ -27,12 +27,23 @@ struct Checker<'a> {
     /// The results of [`Self::conform`], by variable and expected type.
     conformed: HashMap<(NodeId, String), NodeId>,
     depth: usize,
+    /// See [`Program::null_in_document`].
+    null_in_document: Option<String>,
+    /// The variables that have no such null.
+    searched: HashSet<NodeId>,
 }
 
 pub(super) fn check(program: &mut Program, scope: &Scope<'_>) -> Result<()> {
     let mut outputs = std::mem::take(&mut program.outputs);
     let (variables, order) = Variables::new(program);
-    let mut checker = Checker { scope, variables, conformed: HashMap::new(), depth: 0 };
+    let mut checker = Checker {
+        scope,
+        variables,
+        conformed: HashMap::new(),
+        depth: 0,
+        null_in_document: None,
+        searched: HashSet::new(),
+    };
     for id in order {
         let mut value = checker.variables.value(id).take();
         let ty = checker.node(&mut value, &scope.declarations[id])?;
@@ -41,8 +52,9 @@ pub(super) fn check(program: &mut Program, scope: &Scope<'_>) -> Result<()> {
     for (name, value) in &mut outputs {
         checker.infer(value, &format!("outputs.{name}"))?;
     }
-    checker.variables.finish();
-    program.outputs = outputs;
+    let Checker { variables, null_in_document, .. } = checker;
+    variables.finish();
+    (program.outputs, program.null_in_document) = (outputs, null_in_document);
     Ok(())
 }
 
@@ -100,6 +112,11 @@ impl Checker<'_> {
         }
         let named = definition(ty, package)?;
         let expected = value_type(ty, named.as_deref());
+
+        if self.null_in_document.is_none() && is_document(ty, package)? {
+            self.null_in_document =
+                self.variables.find_null_member(value, &mut self.searched).map(|key| format!("{at}: {key:?}"));
+        }
 
         self.depth += 1;
         match (value, ty, named.as_deref()) {
@@ -241,6 +258,19 @@ fn property<'a>(object: &'a Object, key: &str, at: &str) -> Result<(&'a String, 
 /// Schemas use an object type without properties for any JSON object, such as the definition of a state machine.
 fn is_free_form(object: &Object) -> bool {
     object.properties.is_empty()
+}
+
+/// Whether every object in a value of this type is free-form.
+fn is_document(ty: &Type, package: &Package) -> Result<bool> {
+    Ok(match (ty, definition(ty, package)?.as_deref()) {
+        (_, Some(NamedType::Object(object))) => is_free_form(object),
+        (Type::Map(value), _) => **value == Type::Any,
+        (Type::Union(arms), _) => {
+            let documents = arms.iter().filter(|arm| **arm != Type::String).map(|arm| is_document(arm, package));
+            !documents.collect::<Result<Vec<_>>>()?.contains(&false)
+        }
+        _ => *ty == Type::Any,
+    })
 }
 
 fn definition(ty: &Type, package: &Package) -> Result<Option<Arc<NamedType>>> {

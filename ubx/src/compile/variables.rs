@@ -3,6 +3,8 @@
 //! One map of tags can be a list in one resource and a map in another, so each expected type that changes it gets a
 //! copy. The copies share their literals: if one of them becomes secret, none keeps the literal in plaintext.
 
+use std::collections::HashSet;
+
 use serde_json::Value as Json;
 
 use crate::ir::ValueType;
@@ -40,6 +42,21 @@ impl<'a> Variables<'a> {
 
     pub(super) fn value(&mut self, id: NodeId) -> &mut Expr {
         &mut self.program.nodes[id].value
+    }
+
+    /// Returns a key whose value is a literal null, in a value or in the variables that it uses and `searched` lacks.
+    pub(super) fn find_null_member(&self, value: &Expr, searched: &mut HashSet<NodeId>) -> Option<String> {
+        let (mut pending, mut found) = (vec![value], None);
+        while let Some(value) = pending.pop() {
+            value.walk(&mut |expr| match expr {
+                Expr::Variable(id) if searched.insert(*id) => pending.push(&self.program.nodes[*id].value),
+                Expr::Object(entries) if found.is_none() => {
+                    found = entries.iter().find(|(_, it)| **it == Expr::Scalar(Json::Null)).map(|(key, _)| key.clone());
+                }
+                _ => {}
+            });
+        }
+        found
     }
 
     pub(super) fn define(&mut self, id: NodeId, value: Expr, ty: ValueType) {

@@ -36,7 +36,9 @@ pub(crate) fn emit(program: &Program, manifest: Manifest) -> Artifact {
         .filter(|(_, token)| !token.starts_with(PROVIDER_PREFIX))
         .collect();
     let (providers, graph) = (providers::describe(program), program.nodes.iter().map(vertex).collect());
-    let manifest = Manifest { format: FORMAT, runtime, resources, warnings, providers, graph, ..manifest };
+    let omitted_null = program.null_in_document.clone().filter(|_| runtime == Runtime::Yaml);
+    let manifest =
+        Manifest { format: FORMAT, runtime, resources, warnings, omitted_null, providers, graph, ..manifest };
 
     files.extend([("Pulumi.yaml", project), (MANIFEST_FILE, format!("{:#}\n", serde_json::json!(manifest)))]);
     Artifact { manifest, files: files.into_iter().map(|(name, content)| (name.to_owned(), content)).collect::<Files>() }

@@ -89,3 +89,34 @@ fn resource_without_inputs_is_not_free_form() {
     ir["resources"][0]["type_path"][2] = json!("Marker");
     assert_error(build(&ir.to_string()), r#"unknown property "anything""#);
 }
+
+#[test]
+fn null_that_the_runtime_would_omit_compiles_but_cannot_be_deployed() {
+    let states = json!({"States": {"A": {"ResultPath": null}}});
+    let by_input = json!({"kind": "input_ref", "name": "document"});
+    for (key, value) in [
+        ("definition", json!({"kind": "literal", "value": states})),
+        ("definition", json!({"kind": "secret", "value": states})),
+        ("drafts", json!([states])),
+        ("definition", json!({"Inner": by_input})),
+    ] {
+        let mut ir = ir(key, value, "id");
+        ir["inputs"][0]["value"] = states.clone();
+        let sendable = |ir: &Json| build(&ir.to_string()).unwrap().manifest.require_sendable();
+        assert_error(sendable(&ir), &format!(".props.{key}"));
+        assert_error(sendable(&ir), r#": "ResultPath": the YAML runtime would omit this null"#);
+        ir["runtime"] = json!("python");
+        sendable(&ir).unwrap();
+    }
+}
+
+#[test]
+fn null_still_omits_a_declared_property_and_stays_in_a_list() {
+    for (key, value) in [
+        ("definition", json!(null)),
+        ("modelSettings", json!({"requestFields": null})),
+        ("definition", json!({"A": [null]})),
+    ] {
+        build(&ir(key, value, "id").to_string()).unwrap().manifest.require_sendable().unwrap();
+    }
+}
