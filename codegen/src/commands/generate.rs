@@ -234,6 +234,11 @@ impl Job<'_> {
             return reject(format!("{} skipped as defective", counted(defects, "type")), "--strict");
         }
 
+        if run.defective_additions() > 0 {
+            let files = counted(run.defective_additions(), "added schema");
+            return reject(format!("{files} skipped as defective"), "--add");
+        }
+
         let is_gated = self.options.strict && self.input.is_pinned_package();
         if (is_gated || self.accepts()) && run.failed_overlays > 0 {
             let rule = if is_gated { "--strict" } else { "accept" };

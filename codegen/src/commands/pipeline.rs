@@ -343,6 +343,11 @@ impl Run {
         }
     }
 
+    /// Counts the files of `--add` that are skipped as defective. Such a file also hides the built-in type of its name.
+    pub fn defective_additions(&self) -> usize {
+        self.output.skips.iter().filter(|skip| skip.reason.is_defect() && self.added.contains(&skip.file)).count()
+    }
+
     pub fn inventory(&self) -> Inventory {
         Inventory::of(&self.output)
     }

@@ -82,6 +82,23 @@ fn archive_of_a_region_takes_one_line_and_hides_neither_own_types_nor_defects() 
     assert_eq!(checkout.skips(&["generate", "--verbose", "--add", "mine"]).len(), 122);
 
     checkout.add("twice.json", &without(&["create"], "AWS::Old::Thing0"));
-    let skips = checkout.skips(&["generate", "--add", "mine"]);
-    assert!(skips.len() == 3 && skips[0].contains("describes the same type"), "{skips:#?}");
+    let (has_succeeded, _, error) = run(checkout.0.path(), &["generate", "--add", "mine"]);
+    assert!(!has_succeeded && error.contains("describes the same type"), "{error}");
+}
+
+#[test]
+fn defect_in_an_added_schema_fails_instead_of_removing_the_built_in_type() {
+    let checkout = Checkout::new();
+    let mut thing: Value = schema("AWS::Some::Thing", "Name").parse().unwrap();
+    thing["properties"]["Name"]["maximum"] = "10".into();
+    checkout.add("thing.json", &thing.to_string());
+    // A failed run leaves no stamp for the second.
+    for _ in 0..2 {
+        let (has_succeeded, _, error) = run(checkout.0.path(), &["generate", "--add", "mine"]);
+        assert!(!has_succeeded, "{error}");
+        assert!(
+            error.contains("skipped AWS::Some::Thing (mine: thing.json)") && error.contains("nothing was written"),
+            "{error}"
+        );
+    }
 }
