@@ -70,15 +70,12 @@ fn recursion_without_an_object_is_rejected() {
     let properties = json!({"A": {"properties": {"B": {"type": "string"}}}, "Z": to("Loop")});
     for definitions in [
         json!({"Loop": to("Loop")}),
-        json!({"Loop": {"type": "array", "items": to("Loop")}}),
-        json!({"Loop": {"oneOf": [to("Loop"), to("Loop")]}}),
-        json!({"Loop": {"oneOf": [to("Loop"), {"type": "string"}]}}),
-        json!({"Loop": {"type": "object", "patternProperties": {".*": to("Loop")}}}),
+        json!({"Loop": to("Pool"), "Pool": to("Loop")}),
         json!({"Loop": {"properties": {"Next": {"type": "array", "items": to("Pool")}}}, "Pool": to("Pool")}),
     ] {
         let text = reason(properties.clone(), definitions.clone());
         assert!(
-            text.contains(" refers to itself without an object in between, ") && text.starts_with("#/definitions/"),
+            text.contains(" is only a reference to itself, ") && text.starts_with("#/definitions/"),
             "{definitions}: {text}"
         );
     }

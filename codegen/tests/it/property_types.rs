@@ -170,3 +170,25 @@ fn an_object_may_contain_itself() {
     let output = run([cage(json!({"Rule": to("Rule")}), json!({"Rule": rule}))]);
     assert_eq!(members(&output, "CageRule"), ["all [ref CageRule]", "next ref CageRule"]);
 }
+
+#[test]
+fn map_with_a_property_of_another_type_is_untyped() {
+    let endpoint = |port: &str| {
+        let properties = json!({"Host": {"type": "string"}, "Port": {"type": port}});
+        json!({"Endpoint": {"type": "object", "properties": properties, "patternProperties": {"^X": {"type": "string"}}}})
+    };
+    check("Endpoint", to("Endpoint"), endpoint("integer"), "any", &[]);
+    check("Endpoint", to("Endpoint"), endpoint("string"), "{string}", &[]);
+}
+
+#[test]
+fn definition_that_contains_itself_through_collections_is_untyped() {
+    let list = json!({"type": "array", "items": to("Json")});
+    let map = json!({"type": "object", "additionalProperties": to("Json")});
+    let any_value = json!({"oneOf": [{"type": "string"}, list, map]});
+    let alternatives = [json!({"oneOf": [to("Json"), to("Json")]}), json!({"oneOf": [to("Json"), {"type": "string"}]})];
+    for definition in [any_value, list].into_iter().chain(alternatives) {
+        check("Data", to("Json"), json!({"Json": definition}), "any", &[]);
+    }
+    check("Data", to("Json"), json!({"Json": map}), "{any}", &[]);
+}

@@ -294,6 +294,10 @@ impl<'a> TypeBuilder<'a> {
         let node = map.as_ref().unwrap_or(node);
 
         if let Some(value) = node.map_value() {
+            if node.properties.nodes().any(|property| !self.may_hold(value, property)) {
+                self.note(Rule::FreeForm);
+                return Ok(Typed::any());
+            }
             self.note(Rule::MapDefinition);
             let value =
                 self.inline_definition(name, |builder| builder.element_type(&format!("{parent}Value"), value))?;
@@ -322,7 +326,17 @@ impl<'a> TypeBuilder<'a> {
         }
     }
 
-    /// Inlines a definition, failing on a cycle.
+    /// Whether the values of a map admit a JSON type of a property that is declared beside its keys.
+    fn may_hold(&self, value: &Node, property: &Node) -> bool {
+        let [value, property] =
+            [value, property].map(|node| self.schema.resolve(node).map(Node::completed_types).unwrap_or_default());
+        let holds = |ty| value.contains(ty) || (ty == JsonType::Integer && value.contains(JsonType::Number));
+        value.is_empty() || property.is_empty() || property.iter().any(holds)
+    }
+
+    /// Inlines a definition. One that contains itself, as that of any JSON value does, is untyped.
+    ///
+    /// A cycle of nothing but references describes no value, and fails.
     fn inline_definition(
         &mut self,
         definition: &'a str,
@@ -334,7 +348,14 @@ impl<'a> TypeBuilder<'a> {
         self.inlining.push(definition);
         let typed = derive(self);
         self.inlining.pop();
-        typed
+        let has_content = || self.schema.definitions.get(definition).and_then(|it| self.schema.resolve(it)).is_some();
+        match typed {
+            Err(LowerError::Circular { definition: repeated }) if repeated == definition && has_content() => {
+                self.note(Rule::FreeForm);
+                Ok(Typed::any())
+            }
+            typed => typed,
+        }
     }
 
     /// Names a definition's type, from `DEFINITION_NAMES` if it is listed. Otherwise the resource name is prepended

@@ -8,8 +8,7 @@ use std::fmt;
 /// overlay.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LowerError {
-    /// A definition is recursive without an intervening object. In a package schema, only object types can be
-    /// recursive.
+    /// A definition leads back to itself through nothing but references.
     Circular {
         /// The definition's name.
         definition: String,
@@ -55,8 +54,8 @@ impl fmt::Display for LowerError {
         match self {
             Self::Circular { definition } => write!(
                 f,
-                "#/definitions/{definition} refers to itself without an object in between, which a package schema \
-                 cannot express; wrap it in an object, or allow any value (`{{}}`),"
+                "#/definitions/{definition} is only a reference to itself, and so describes no value; give it a \
+                 type, or allow any value (`{{}}`),"
             ),
             Self::TooDeep { pointer, limit } => {
                 write!(f, "{pointer}: types nest deeper than {limit} levels; simplify it")
