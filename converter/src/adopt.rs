@@ -135,7 +135,7 @@ pub(crate) async fn convert(
     }
 
     retain::pin(&mut deployed, &adoption.pinned);
-    risks::report((&stack, &deployed, &survey), None, diagnostics);
+    let masked = risks::report((&stack, &deployed, &survey), None, diagnostics);
     risks::outputs(&deployed).into_iter().for_each(|risk| diagnostics.report(risk));
     report_exports(&client, &deployed, diagnostics).await;
 
@@ -143,7 +143,7 @@ pub(crate) async fn convert(
     // If the script may not name any id, it still looks for a type in the Pulumi stack.
     let tokens = adoption.imports.iter().filter(|it| it.id.is_some()).map(|it| it.token.clone());
     let imported = Vec::from_iter(adoption.public_ids.iter().cloned().chain(tokens));
-    files.extend(release::files(&stack, &deployed, (request.profile.as_deref(), &imported), diagnostics));
+    files.extend(release::files(&stack, &deployed, (request.profile.as_deref(), &imported, &masked), diagnostics));
     Some(files)
 }
 

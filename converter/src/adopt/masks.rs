@@ -37,19 +37,22 @@ fn unmask<'t>(strings: &[String], actual: &'t str, width: fn(char) -> usize) -> 
     rest.is_empty().then_some(pieces)
 }
 
-/// Returns the first value in which a word looks masked, unless the reads in `confirmed` have that word too.
-pub(super) fn unconfirmed<'n>(node: &'n Node, confirmed: &str) -> Option<&'n Node> {
-    let is_masked = |text: &str| {
-        let mut words = text.split(|it: char| !it.is_ascii_alphabetic() && it != '?');
-        words.any(|word| (word.contains("??") || word.trim_matches('?').contains('?')) && !confirmed.contains(word))
+/// Adds each word that looks masked to `found` with its value, unless the reads in `confirmed` have that word too.
+pub(super) fn unconfirmed<'n>(node: &'n Node, confirmed: &str, found: &mut Vec<(&'n Node, &'n str)>) {
+    let masked = |text: &'n str| {
+        let words = text.split(|it: char| !it.is_ascii_alphabetic() && it != '?');
+        words.filter(|word| (word.contains("??") || word.trim_matches('?').contains('?')) && !confirmed.contains(word))
     };
     match &node.kind {
-        Kind::String(text) => is_masked(text).then_some(node),
-        Kind::List(items) => items.iter().find_map(|item| unconfirmed(item, confirmed)),
+        Kind::String(text) => found.extend(masked(text).map(|word| (node, word))),
+        Kind::List(items) => items.iter().for_each(|item| unconfirmed(item, confirmed, found)),
         Kind::Mapping(entries) => {
-            entries.iter().find_map(|(key, it)| if is_masked(key) { Some(it) } else { unconfirmed(it, confirmed) })
+            for (key, value) in entries {
+                found.extend(masked(key).map(|word| (value, word)));
+                unconfirmed(value, confirmed, found);
+            }
         }
-        _ => None,
+        _ => {}
     }
 }
 

@@ -1,5 +1,7 @@
 //! Writes the script that deletes a stack and keeps its resources. The converter never runs it.
 
+use std::collections::BTreeSet;
+
 use super::deployed::{Deployed, url_suffix};
 use super::retain::{self, FILE, MAX_BODY_BYTES};
 use crate::diagnostic::{Diagnostics, warning};
@@ -8,6 +10,8 @@ use crate::template::Stack;
 use crate::translate::Project;
 
 const DIRECTORY: &str = "release";
+/// Lists the words that the script refuses to deploy. They are not in the script, which a warning prints.
+const MASKED_WORDS: &str = "masked-words.txt";
 /// Stands for the user's bucket in a `TemplateURL`. No bucket has this name, so a template that still has it fails.
 const BUCKET_MARKER: &str = "PULUMI-RELEASE-BUCKET";
 /// The length of a time in ISO 8601 up to the seconds. The AWS CLI reformats the rest.
@@ -38,11 +42,11 @@ struct Step<'a> {
 }
 
 /// Returns the retaining templates and the script, and shows the script and the import command in warnings.
-/// `ids` are strings that the state has after the import, best first.
+/// `ids` are strings that the state has after the import, best first. `masked` are words that may have lost characters.
 pub(super) fn files(
     stack: &Stack,
     root: &Deployed,
-    (profile, ids): (Option<&str>, &[String]),
+    (profile, ids, masked): (Option<&str>, &[String], &BTreeSet<String>),
     diagnostics: &mut Diagnostics,
 ) -> Project {
     let account = root.description.account();
@@ -50,7 +54,9 @@ pub(super) fn files(
     let mut steps = Vec::new();
     collect(stack, root, &format!("{host}/{BUCKET_MARKER}/{}", key_prefix(root)), "", &mut steps);
     let needs_bucket = steps.len() > 1 || steps.iter().any(|step| step.template.len() > MAX_BODY_BYTES);
-    let commands = script(root, &steps, needs_bucket.then_some(&host), profile, &preconditions(root, ids));
+    let mut preconditions = preconditions(root, ids);
+    preconditions.extend((!masked.is_empty()).then(|| masked_check(&steps)));
+    let commands = script(root, &steps, needs_bucket.then_some(&host), profile, &preconditions);
 
     let usage = format!("sh {DIRECTORY}/release.sh{}", if needs_bucket { " BUCKET" } else { "" });
     diagnostics.report(warning(
@@ -70,7 +76,21 @@ pub(super) fn files(
     let mut files: Project =
         steps.into_iter().map(|step| (format!("{DIRECTORY}/{}", step.path), step.template)).collect();
     files.insert(format!("{DIRECTORY}/release.sh"), format!("#!/bin/sh\n{commands}"));
+    if !masked.is_empty() {
+        files.insert(format!("{DIRECTORY}/{MASKED_WORDS}"), masked.iter().flat_map(|word| [word, "\n"]).collect());
+    }
     files
+}
+
+/// Returns the command that stops the script while a template has a word that may have lost characters.
+fn masked_check(steps: &[Step<'_>]) -> String {
+    let templates = Vec::from_iter(steps.iter().map(|step| quote(&step.path))).join(" ");
+    format!(
+        r#"words=$(cat {MASKED_WORDS} 2>/dev/null | tr -d '\r' | grep .) || true
+if test -n "$words" && grep -l -F -e "$words" {templates} >&2; then
+  fail 'the templates above have a word of {MASKED_WORDS}, whose ? may stand for a character outside ASCII; correct them, or delete each word that is right from that file'
+fi"#
+    )
 }
 
 /// Lists the stacks in the order of deletion: a parent first, and a stack before the siblings that it depends on.
@@ -91,7 +111,8 @@ fn preconditions(root: &Deployed, ids: &[String]) -> Vec<String> {
     let is_plain = |id: &&String| id.chars().all(|it| it.is_ascii_alphanumeric() || "-_./:|".contains(it));
     lines.extend(ids.iter().find(is_plain).map(|id| {
         format!(
-            r#"if command -v pulumi >/dev/null && test -z "${{SKIP_IMPORT_CHECK-}}"; then
+            r#"if test -z "${{SKIP_IMPORT_CHECK-}}"; then
+  command -v pulumi >/dev/null || fail 'cannot check the import; put pulumi on PATH, or set SKIP_IMPORT_CHECK=1'
   pulumi stack export --non-interactive | grep -F -e {} >/dev/null ||
     fail 'the selected Pulumi stack lacks the resources; import them first, or set SKIP_IMPORT_CHECK=1'
 fi"#,
@@ -222,6 +243,7 @@ mod tests {
   esac
 }
 pulumi() { echo "{\"id\": \"$IMPORTED\"}"; }
+cd "$(dirname "$0")" && eval "${BEFORE-}"
 . "$0""#;
 
     struct Run {
@@ -246,9 +268,8 @@ pulumi() { echo "{\"id\": \"$IMPORTED\"}"; }
     fn run(root: &Deployed, environment: &[(&str, &str)]) -> Run {
         let (directory, mut diagnostics) = (tempfile::tempdir().unwrap(), Diagnostics::default());
         let stack = parameters::parse(root, &mut diagnostics);
-        for (path, text) in
-            files(&stack, root, (Some("it's $HOME"), &["a<b", "queue-1"].map(String::from)), &mut diagnostics)
-        {
+        let (ids, masked) = (["a<b", "queue-1"].map(String::from), ["Gr??e", "J?rg"].map(String::from).into());
+        for (path, text) in files(&stack, root, (Some("it's $HOME"), &ids, &masked), &mut diagnostics) {
             let path = directory.path().join(path);
             std::fs::create_dir_all(path.parent().unwrap()).unwrap();
             std::fs::write(path, text).unwrap();
@@ -312,6 +333,29 @@ pulumi() { echo "{\"id\": \"$IMPORTED\"}"; }
             let run = run(&shop(), &[variable]);
             assert!(!run.succeeded, "{variable:?}");
             assert_eq!(run.changes(), expected, "{variable:?}");
+        }
+    }
+
+    #[test]
+    fn import_check_needs_pulumi_unless_it_is_skipped() {
+        let without_pulumi = ("BEFORE", "unset -f pulumi; PATH=/usr/bin:/bin");
+        let stopped = run(&shop(), &[without_pulumi]);
+        assert!(!stopped.succeeded && stopped.changes().is_empty());
+        assert!(run(&shop(), &[without_pulumi, ("SKIP_IMPORT_CHECK", "1")]).succeeded);
+    }
+
+    #[test]
+    fn masked_word_stops_the_release_until_it_is_corrected_or_accepted() {
+        let root = Deployed::example("shop", &format!("{QUEUE}\nMetadata: {{Text: 'Gr??e'}}"));
+        for (edit, is_released) in [
+            ("", false),
+            (r"printf '\r\nGr??e\r\n' > masked-words.txt", false),
+            (r"printf '\nJ?rg\n' > masked-words.txt", true),
+            ("rm masked-words.txt", true),
+            ("sed s/Gr??e/Grüße/ template.json > new && mv new template.json", true),
+        ] {
+            let run = run(&root, &[("BEFORE", edit)]);
+            assert_eq!((run.succeeded, !run.changes().is_empty()), (is_released, is_released), "{edit}");
         }
     }
 

@@ -1,6 +1,6 @@
 //! Warns about what the release from CloudFormation would lose or change.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use super::deployed::Deployed;
 use super::masks;
@@ -9,11 +9,13 @@ use crate::diagnostic::{Diagnostic, Diagnostics, warning};
 use crate::template::Stack;
 
 /// Reports the risks in a stack and its nested stacks. `deployed` has the templates of the release.
+/// Returns the words in them that may have lost characters.
 pub(super) fn report(
     (stack, deployed, survey): (&Stack, &Deployed, &Survey),
     parent: Option<&str>,
     diagnostics: &mut Diagnostics,
-) {
+) -> BTreeSet<String> {
+    let mut masked = BTreeSet::new();
     let declared: HashSet<&str> = stack.template.resources.iter().map(logical_id).collect();
     for (name, member) in deployed.resources.iter().filter(|(name, _)| !declared.contains(name.as_str())) {
         if member.type_name != "AWS::CDK::Metadata" {
@@ -41,21 +43,25 @@ pub(super) fn report(
                 else {
                     continue;
                 };
-                report((child, deployed, survey), Some(&name), diagnostics);
+                masked.extend(report((child, deployed, survey), Some(&name), diagnostics));
                 deployed.description.parameters.values().cloned().collect()
             }
             Some(Finding::Custom | Finding::Omitted(_)) => String::new(),
         };
 
         let properties = declarations.get(logical_id(resource)).and_then(|it| it.get("Properties"));
-        if let Some(node) = properties.and_then(|properties| masks::unconfirmed(properties, &confirmed)) {
+        let mut words = Vec::new();
+        properties.into_iter().for_each(|properties| masks::unconfirmed(properties, &confirmed, &mut words));
+        masked.extend(words.iter().map(|(_, word)| (*word).to_owned()));
+        if let Some((node, _)) = words.first() {
             diagnostics.report(warning(
                 &node.at,
                 format!("a `?` in `{name}` may stand for a character outside ASCII, and AWS does not return the value"),
-                "compare it with your source, and correct it in the release's template, which would otherwise write it",
+                "compare it with your source, and correct it in the release's template; `release.sh` stops until then",
             ));
         }
     }
+    masked
 }
 
 /// `ListImports` does not show who reads an output with `Fn::GetStackOutput`.
