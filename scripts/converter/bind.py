@@ -19,9 +19,9 @@ def check(cases: Sequence[Case], binaries: Path, schema: Path) -> list[Failure]:
     failures = [rejection for rejection in rejections if rejection] + generate(converted, schema, "pcl")
     failed = {failure.case for failure in failures}
     for case in converted:
-        _, found, rest = case.sources().partition('notImplemented("')
-        if found and case not in failed:
-            failures.append(Failure(case, "placeholder", rest.split('")')[0]))
+        note = case.placeholder()
+        if note and case not in failed:
+            failures.append(Failure(case, "placeholder", note))
     return failures
 
 

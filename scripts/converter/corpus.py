@@ -38,6 +38,11 @@ class Case:
         """Returns the PCL of the project and its components."""
         return "".join(path.read_text() for path in sorted(self.pcl.rglob("*.pp")))
 
+    def placeholder(self) -> str | None:
+        """Returns the note of the first placeholder. A check of the config is none."""
+        notes = (rest.split('")')[0] for rest in self.sources().split('notImplemented("')[1:])
+        return next((note for note in notes if not note.startswith("invalid config: ")), None)
+
 
 def load(facts: Path, work: Path) -> list[Case]:
     """Unpacks the corpus into `work`, unless it is there already, and returns its templates in order."""

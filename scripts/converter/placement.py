@@ -78,7 +78,7 @@ def place(case: Case, binaries: Path, aws: Emulator, facts: Facts) -> Placed | F
     """A failure is the reason why the template cannot serve as a running stack."""
     if rejection := bind.convert(case, binaries):
         return rejection
-    if 'notImplemented("' in case.sources():
+    if case.placeholder():
         return Failure(case, "has a placeholder")
     try:
         template = aws.prepare(case.template)
