@@ -4,7 +4,6 @@ mod file;
 mod program;
 mod sam;
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, HashMap};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
@@ -117,9 +116,11 @@ impl Loader<'_> {
         let root = document::read(name, &bytes, diagnostics);
         let root = diagnostics.check(root)?;
         // SAM cannot read loops, and the size of a stack includes their instances.
-        let root = template::expand_loops(&root, diagnostics).map(Cow::into_owned);
-        let root = sam::expand(diagnostics.check(root)?, self.region, diagnostics)?;
-        let template = Template { file: name.to_owned(), ..template::parse(&root, diagnostics) };
+        let root = template::expand_loops(&root, diagnostics);
+        let (root, looped) = diagnostics.check(root)?;
+        let root = sam::expand(root.into_owned(), self.region, diagnostics)?;
+        let mut template = Template { file: name.to_owned(), ..template::parse(&root, diagnostics) };
+        template.mark_looped(&looped);
         let declarations = root.get("Resources").and_then(|it| it.entries().ok()).unwrap_or_default();
         let declarations: HashMap<_, _> = declarations.iter().map(|(name, node)| (name, node)).collect();
         let mut nested = Vec::new();

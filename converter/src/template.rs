@@ -11,7 +11,7 @@ mod resource;
 mod sections;
 mod strings;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 pub(crate) use expr::{Condition, DynamicReference, Expr, ExprKind, Pseudo, Supplied};
 pub(crate) use for_each::expand as expand_loops;
@@ -62,6 +62,8 @@ pub(crate) struct Parameter {
     /// The default is `!Ref AWS::NoValue`.
     pub is_optional: bool,
     pub allowed_values: Vec<String>,
+    /// A loop was expanded for the default.
+    pub decides_loop: bool,
     /// The constraints of a `Number` do not rule out 0.
     pub admits_zero: bool,
     /// `MinLength`, `AllowedPattern` and the like, in words.
@@ -111,6 +113,13 @@ pub(crate) struct Output {
     pub condition: Option<Condition>,
     pub value: Expr,
     pub export_name: Option<Expr>,
+}
+
+impl Template {
+    /// Marks the parameters that [`expand_loops`] has returned.
+    pub fn mark_looped(&mut self, names: &HashSet<String>) {
+        self.parameters.iter_mut().for_each(|it| it.decides_loop |= names.contains(&it.name));
+    }
 }
 
 impl Resource {

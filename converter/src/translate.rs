@@ -4,6 +4,7 @@
 //! need can be omitted.
 
 mod catalog;
+mod checks;
 mod components;
 mod conditions;
 mod config;

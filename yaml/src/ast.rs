@@ -8,7 +8,7 @@ mod repetition;
 use std::collections::BTreeMap;
 
 pub(crate) use expr::{Access, Accessor, Builtin, Expr, ExprKind, Field, Invoke, Method, Object, Part, Step};
-pub(crate) use operation::{Arithmetic, Comparison, Comprehension, EXTENSION_PREFIX, Loop, Operator};
+pub(crate) use operation::{Arithmetic, Comparison, Comprehension, EXTENSION_PREFIX, INVALID_CONFIG, Loop, Operator};
 pub(crate) use options::{OptionName, Pin, Target};
 pub(crate) use repetition::{MAX_INSTANCES, Repetition};
 

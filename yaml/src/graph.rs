@@ -14,6 +14,9 @@ pub(crate) const PULUMI_PROPERTIES: [&str; 5] = ["cwd", "organization", "project
 /// The number of names that the message about a cycle lists.
 const MAX_CYCLE_NAMES: usize = 20;
 
+/// The number of checks of the config that resources wait for. Each costs a pass over the declarations.
+const MAX_CONFIG_CHECKS: usize = 256;
+
 /// The meaning of a name.
 pub(crate) enum Binding {
     Pulumi,
@@ -109,8 +112,8 @@ impl<'a> Graph<'a> {
             .suggest(name.text.trim(), candidates.chain(["pulumi"]))
     }
 
-    /// Makes whatever may use a default provider wait for it, and everything for the check of the CLI version.
-    /// Declarations that the provider or the check itself depends on are exempt.
+    /// Makes whatever may use a default provider wait for it, resources for the checks of the config, and everything
+    /// for the check of the CLI version. Declarations that the provider or the check itself depends on are exempt.
     fn add_implicit_dependencies(&mut self) {
         let body = self.body;
         for provider in body.default_providers.values().map(|provider| provider.declaration) {
@@ -120,6 +123,16 @@ impl<'a> Graph<'a> {
                 defaults.any(|default| default.declaration == provider)
                     || declaration.as_resource().is_some_and(|resource| resource.target.component.is_some())
             });
+        }
+        let checks = body.declarations.iter().enumerate().filter(|(_, declaration)| {
+            let mut is_check = false;
+            if let DeclarationKind::Variable(_) = declaration.kind {
+                declaration.walk(&mut |expr| is_check |= expr.config_error().is_some());
+            }
+            is_check
+        });
+        for (index, _) in checks.take(MAX_CONFIG_CHECKS) {
+            self.add_prerequisite(index, |declaration| declaration.as_resource().is_some());
         }
         if let Some(index) =
             body.declarations.iter().position(|it| matches!(it.kind, DeclarationKind::RequiredVersion(_)))

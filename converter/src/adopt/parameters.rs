@@ -28,7 +28,7 @@ pub(super) fn expand_loops(stack: &mut Deployed, diagnostics: &mut Diagnostics) 
             edit::set(declaration, "Default", Kind::String(value.clone()));
         }
     }
-    if let Cow::Owned(mut expanded) = template::expand_loops(&template, diagnostics)? {
+    if let (Cow::Owned(mut expanded), _) = template::expand_loops(&template, diagnostics)? {
         if let Some(original) = stack.template.get("Parameters") {
             edit::set(&mut expanded, "Parameters", original.kind.clone());
         }

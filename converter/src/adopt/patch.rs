@@ -213,7 +213,7 @@ impl Patch<'_, '_> {
                 description: description.clone(),
                 value: scalar.clone(),
             });
-            let kind = ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: true }));
+            let kind = ExprKind::Supplied(Box::new(Supplied::new(name, description, true)));
             self.scope.unknowns.supply(&Expr { at: at.clone(), kind: kind.clone() }, scalar.clone());
             Some(kind)
         })

@@ -32,7 +32,7 @@ impl References {
                 true => {
                     let (name, description) = (format!("{name} id"), format!("the physical id of `{name}`"));
                     scope.unknowns.config.insert(description.clone(), physical_id.into());
-                    ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: true }))
+                    ExprKind::Supplied(Box::new(Supplied::new(name, description, true)))
                 }
                 false => literal::string(physical_id, &resource.at),
             };

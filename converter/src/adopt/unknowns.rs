@@ -201,7 +201,7 @@ impl Scope<'_> {
 
         let description = description + &self.unknowns.hint(expr);
         self.unknowns.config.extend(known.clone().map(|value| (description.clone(), value)));
-        let config = expr.with(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret })));
+        let config = expr.with(ExprKind::Supplied(Box::new(Supplied::new(name, description, is_secret))));
         known.into_iter().for_each(|value| self.unknowns.supply(&config, value));
         Some(config.kind)
     }

@@ -72,7 +72,7 @@ pub(super) async fn run(arguments: Arguments, diagnostics: &mut Diagnostics) -> 
     files.retain(|file, _| file.ends_with(syntax.extension) && file != "Pulumi.yaml");
     if arguments.language == Language::Go {
         for text in files.values_mut() {
-            *text = go::remove_empty_inputs(text);
+            *text = go::correct(text);
         }
     }
 

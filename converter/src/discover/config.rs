@@ -56,7 +56,7 @@ fn supplied(name: &str, path: &PropertyPath, value: &Value) -> Option<Supplied> 
     let mut keys =
         path.segments().iter().filter_map(|it| if let Segment::Key(key) = it { Some(key.as_str()) } else { None });
     let last = keys.next_back().unwrap_or_default();
-    Some(Supplied { name: format!("{name} {last}"), description, is_secret: true })
+    Some(Supplied::new(format!("{name} {last}"), description, true))
 }
 
 /// Returns the members of the enum at a path, unless they are too many for a choice.
@@ -76,8 +76,10 @@ fn enum_at(properties: Properties, path: &PropertyPath) -> Option<Vec<&'static s
 fn choice(config: &Supplied, members: &[&str], at: &Location) -> ExprKind {
     let expr = |kind| Expr { at: at.clone(), kind };
     let Some((last, others)) = members.split_last() else { return ExprKind::Supplied(Box::new(config.clone())) };
-    let description = format!("{}: {}, or anything else for {last}", config.description, others.join(", "));
-    let config = ExprKind::Supplied(Box::new(Supplied { name: config.name.clone(), description, is_secret: false }));
+    let description = format!("{}: one of {}", config.description, members.join(", "));
+    let values = members.iter().map(|member| (*member).to_owned()).collect();
+    let config =
+        ExprKind::Supplied(Box::new(Supplied { name: config.name.clone(), description, is_secret: false, values }));
     others.iter().rev().fold(literal::string(last, at), |otherwise, member| ExprKind::If {
         condition: Condition::Equals(Box::new([expr(config.clone()), expr(literal::string(member, at))])),
         then: Box::new(expr(literal::string(member, at))),

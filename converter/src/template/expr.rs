@@ -93,6 +93,14 @@ pub(crate) struct Supplied {
     /// A noun phrase. Equal descriptions share their config.
     pub description: String,
     pub is_secret: bool,
+    /// The only values that the program honors, or none if it honors any.
+    pub values: Vec<String>,
+}
+
+impl Supplied {
+    pub fn new(name: String, description: String, is_secret: bool) -> Self {
+        Self { name, description, is_secret, values: Vec::new() }
+    }
 }
 
 #[derive(Debug, Clone)]

@@ -8,14 +8,19 @@ use crate::document::{Budget, Kind, MAX_BYTES, Node};
 
 const PREFIX: &str = "Fn::ForEach";
 
-pub(crate) fn expand<'n>(root: &'n Node, diagnostics: &mut Diagnostics) -> Result<Cow<'n, Node>, Diagnostic> {
+/// Also returns the parameters whose defaults have decided the items.
+pub(crate) fn expand<'n>(
+    root: &'n Node,
+    diagnostics: &mut Diagnostics,
+) -> Result<(Cow<'n, Node>, HashSet<String>), Diagnostic> {
     if !has_loop(root) {
-        return Ok(Cow::Borrowed(root));
+        return Ok((Cow::Borrowed(root), HashSet::new()));
     }
     let parameters = root.get("Parameters").and_then(|it| it.entries().ok()).unwrap_or_default();
     let parameters = parameters.iter().map(|(name, declaration)| (name.as_str(), declaration)).collect();
-    let mut expander = Expander { root, parameters, diagnostics, variables: Vec::new(), budget: Budget::default() };
-    expander.node(root, false).map(Cow::Owned)
+    let (variables, looped) = (Vec::new(), HashSet::new());
+    let mut expander = Expander { root, parameters, diagnostics, variables, looped, budget: Budget::default() };
+    Ok((Cow::Owned(expander.node(root, false)?), expander.looped))
 }
 
 fn has_loop(node: &Node) -> bool {
@@ -38,6 +43,7 @@ struct Expander<'n, 'd> {
     diagnostics: &'d mut Diagnostics,
     /// The name and current value of each enclosing loop's variable.
     variables: Vec<(&'n str, String)>,
+    looped: HashSet<String>,
     budget: Budget,
 }
 
@@ -152,6 +158,7 @@ impl<'n> Expander<'n, '_> {
                     |it: &Node| it.get("Type").and_then(|it| it.text().ok()).is_some_and(|it| it.contains("::Value<"));
                 let default = self.parameters.get(name).filter(|it| !is_ssm_name(it)).and_then(|it| it.get("Default"));
                 if default.is_some() {
+                    self.looped.insert(name.to_owned());
                     let message = format!("the loop is expanded for the default value of `{name}`");
                     self.diagnostics.report(warning(&node.at, message, "change the default before you convert"));
                 }

@@ -171,7 +171,7 @@ impl Parser<'_> {
         description.extend(region.map(|region| format!(" in {region}")));
         description.extend(role.map(|role| format!(", in the account of {role}")));
         let name = format!("{} {}", stack.constant().unwrap_or("stack"), output.constant().unwrap_or("output"));
-        Ok(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: false })))
+        Ok(ExprKind::Supplied(Box::new(Supplied::new(name, description, false))))
     }
 
     /// Parses the first two arguments of `Fn::FindInMap`. A computed name becomes part of a key in [`ALL_MAPPINGS`].

@@ -35,7 +35,8 @@ pub(crate) fn parse(root: &Node, diagnostics: &mut Diagnostics) -> Template {
 
 fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
     check_top_level(root)?;
-    let root = &*for_each::expand(root, diagnostics)?;
+    let (root, looped) = for_each::expand(root, diagnostics)?;
+    let root = &*root;
     check_sections(root, diagnostics)?;
 
     let mut parser = Parser {
@@ -60,6 +61,7 @@ fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
         }
         template.parameters.extend(parser.diagnostics.check(parameter::parse(name, node)));
     }
+    template.mark_looped(&looped);
     for (name, node) in section(root, "Mappings")? {
         template.mappings.push((name.clone(), parser.expr(node)));
     }

@@ -86,6 +86,7 @@ impl<'a> Translator<'a> {
                 self.diagnostics.report(error(&resource.at, message, "add it to `Parameters`"));
             }
             if let Some((input, shape)) = interface.parameters.get(&parameter.name) {
+                argument.into_iter().for_each(|argument| self.checks.add_selectors(argument));
                 let value = argument.map(|argument| self.argument(argument, parameter, shape));
                 inputs.push((input.clone(), value.or_else(|| parameter.default_term(shape)).unwrap_or(Term::Null)));
             }

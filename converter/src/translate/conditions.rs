@@ -3,7 +3,7 @@
 //! Pulumi's generators can only make a resource conditional on a plain value: with an output, they create it in a
 //! callback, after its dependents. Inside a condition, pseudo parameters are therefore config, not function results.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::program::Translator;
 use super::shape::Shape;
@@ -11,15 +11,15 @@ use crate::diagnostic::Location;
 use crate::pcl::{Body, Declaration, Operator, Term};
 use crate::template::{Condition, Expr, ExprKind, Template};
 
-pub(super) fn compared_parameters(template: &Template) -> HashSet<&str> {
-    let mut names = HashSet::new();
+pub(super) fn compared_parameters(template: &Template) -> HashMap<&str, BTreeSet<&str>> {
+    let mut names: HashMap<_, BTreeSet<_>> = HashMap::new();
     for (_, condition) in &template.conditions {
         condition.walk(&mut |operand| {
             let Condition::Equals(values) = operand else { return };
             for value in values.iter() {
                 value.walk(&mut |expr| {
                     if let ExprKind::Parameter(name) = &expr.kind {
-                        names.insert(name.as_str());
+                        names.entry(name.as_str()).or_default().extend(values.iter().filter_map(Expr::constant));
                     }
                 });
             }

@@ -79,7 +79,10 @@ impl<'a> Translator<'a> {
             // In free-form JSON, CloudFormation passes every parameter as a string.
             (Shape::Integer | Shape::Number, Shape::Any) => term.into_string(),
             (Shape::String, Shape::Boolean) if !parameter.is_optional => {
-                truth(term, parameter.default.iter().chain(&parameter.allowed_values).map(String::as_str))
+                self.checks.booleans.insert(name);
+                let own = parameter.default.iter().chain(&parameter.allowed_values).map(String::as_str);
+                let passed = self.passed_spellings().iter().filter(|_| parameter.allowed_values.is_empty());
+                truth(term, own.chain(self.compared.get(name).into_iter().flatten().chain(passed).copied()))
             }
             _ => term,
         }
@@ -89,7 +92,7 @@ impl<'a> Translator<'a> {
     /// There the config is plain, and is made secret where it is read.
     pub(super) fn is_secret_config(&self, parameter: &Parameter) -> bool {
         let is_secret = parameter.is_secret || parameter.has_dynamic_default();
-        is_secret && !self.is_component && !self.compared.contains(parameter.name.as_str())
+        is_secret && !self.is_component && !self.compared.contains_key(parameter.name.as_str())
     }
 
     pub(super) fn parameter_declarations(&mut self) -> Vec<Declaration> {

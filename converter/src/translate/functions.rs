@@ -173,6 +173,7 @@ impl<'a> Translator<'a> {
         }
         variable.is_used = true;
         let table = Term::name(&variable.name);
+        keys.iter().for_each(|key| self.checks.add_selectors(key));
         let [first, second] = keys.each_ref().map(|key| self.string(key));
         let value = table.index(first).index(second);
         match default {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use super::catalog::{self, Target};
+use super::checks::Checks;
 use super::components::{Interface, Interfaces};
 use super::eventual::Eventual;
 use super::keys::Keys;
@@ -38,8 +39,9 @@ pub(super) struct Translator<'a> {
     /// The uses of each parameter so far, and all of them as an earlier pass found them.
     pub uses: HashMap<&'a str, Uses>,
     pub known_uses: HashMap<&'a str, Uses>,
-    /// Parameters that a condition compares.
-    pub compared: HashSet<&'a str>,
+    /// Parameters that a condition compares, each with the constants on the other side.
+    pub compared: HashMap<&'a str, BTreeSet<&'a str>>,
+    pub checks: Checks<'a>,
     /// Config that the template has no parameter for, with its name in the program.
     pub settings: BTreeMap<Purpose, (String, Setting)>,
     pub keys: Keys,
@@ -123,6 +125,7 @@ impl<'a> Translator<'a> {
             uses: HashMap::new(),
             known_uses: HashMap::new(),
             compared: super::conditions::compared_parameters(&stack.template),
+            checks: Checks::default(),
             settings: BTreeMap::new(),
             keys: Keys::default(),
             reserved_keys: HashSet::new(),
@@ -157,8 +160,9 @@ impl<'a> Translator<'a> {
         // Each of these steps can use the declarations of the next, so they run in the reverse of the file's order.
         let conditions = self.condition_declarations();
         let mappings = self.mapping_declarations();
+        let checks = self.check_declarations();
         let mut declarations = self.parameter_declarations();
-        declarations.extend(self.setting_declarations());
+        declarations.extend(self.setting_declarations().into_iter().chain(checks));
         declarations.append(&mut self.constants);
         declarations.extend(mappings.into_iter().chain(conditions).chain(body));
         (declarations, outputs)

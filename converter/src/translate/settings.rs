@@ -117,13 +117,18 @@ impl<'a> Translator<'a> {
     }
 
     pub(super) fn supplied(&mut self, supplied: &Supplied, shape: &Shape, at: &Location) -> Term {
-        let Supplied { name, description, is_secret } = supplied.clone();
+        let Supplied { name, description, is_secret, values } = supplied.clone();
         let purpose = if is_secret { Purpose::Secret } else { Purpose::Value }(description.clone());
         // Pulumi converts a string to any scalar.
         let is_structured = matches!(shape, Shape::List(_) | Shape::Map(_) | Shape::Object(_));
         let shape = if is_structured { shape.clone() } else { Shape::String };
         let setting = Setting { purpose, name, at: at.clone(), description, default: None, shape };
-        if is_secret { self.secret_setting(setting) } else { self.setting(setting) }
+        let is_new = !self.settings.contains_key(&setting.purpose);
+        let term = if is_secret { self.secret_setting(setting) } else { self.setting(setting) };
+        if let (Term::Name(name), true) = (&term, is_new && !values.is_empty()) {
+            self.checks.settings.push((name.clone(), values));
+        }
+        term
     }
 
     fn secret_setting(&mut self, setting: Setting) -> Term {

@@ -1,6 +1,7 @@
 //! Templates in, PCL and diagnostics out.
 
 mod bad_input;
+mod checks;
 mod constants;
 mod functions;
 mod languages;

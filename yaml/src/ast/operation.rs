@@ -13,6 +13,9 @@ use super::{Expr, Name};
 /// With this prefix it is a function of the built-in package, and that host fails because it cannot find it.
 pub(crate) const EXTENSION_PREFIX: &str = "fn::pulumi:";
 
+/// The start of a note of `notImplemented` that rejects a value of the config, and is no placeholder.
+pub(crate) const INVALID_CONFIG: &str = "invalid config: ";
+
 /// A function that evaluates its own arguments, and reads only the parts of them that it needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Operator {

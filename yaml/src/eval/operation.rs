@@ -63,6 +63,11 @@ impl Evaluator<'_> {
             Operator::Lookup => Some(self.index(&arguments[0], &arguments[1..2], Some(&arguments[2])).await?),
             Operator::Not => self.condition(&arguments[0], &mut marks).await?.map(|holds| boolean(!holds)),
             Operator::NotImplemented => {
+                if let Some(note) = arguments[0].as_config_error() {
+                    return Err(Failure::Fatal(
+                        error(arguments[0].span, note).help("correct it with `pulumi config set`"),
+                    ));
+                }
                 let placeholder = error(arguments[0].span, "this part of the program is not implemented");
                 return Err(Failure::Fatal(placeholder.help("replace `fn::pulumi:notImplemented` with a value")));
             }

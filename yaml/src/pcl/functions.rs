@@ -5,6 +5,7 @@ use hcl_edit::expr::{Expression, FuncCall};
 use super::Translator;
 use super::term::{Kind, Term};
 use super::traversal::index;
+use crate::ast::INVALID_CONFIG;
 use crate::diagnostic::{Result, warning};
 use crate::packages::types::Ty;
 
@@ -55,7 +56,9 @@ impl Translator<'_> {
             }
         }
 
-        if name == "notImplemented" {
+        let rejects_config =
+            matches!(arguments.as_slice(), [Expression::String(note)] if note.starts_with(INVALID_CONFIG));
+        if name == "notImplemented" && !rejects_config {
             let placeholder =
                 warning(self.span(call), "the source has a placeholder, which fails when the program runs");
             self.request.diagnostics.report(placeholder.help("replace `fn::pulumi:notImplemented` with a value"));

@@ -1,12 +1,13 @@
-//! Corrects the Go that Pulumi generates for a call of a function without inputs.
+//! Corrects the Go that Pulumi generates for a call of a function without inputs, and for a check of the config.
 //!
 //! PCL requires an argument, and the generator prints it although the SDK's function has no such parameter.
+//! Nothing reads the variable of a check, so the generator names it `_`, which Go cannot declare.
 
 /// A function that has inputs, even only optional ones, gets a struct instead of the map.
 const CALL_WITH_EMPTY_MAP: &str = "(ctx, map[string]interface{}{}";
 
-/// Removes the empty map from each call, and leaves literals and comments unchanged.
-pub(super) fn remove_empty_inputs(source: &str) -> String {
+/// Removes the empty map from each call, assigns to `_` without declaring it, and leaves literals and comments unchanged.
+pub(super) fn correct(source: &str) -> String {
     let mut fixed = String::with_capacity(source.len());
     let mut rest = source;
     while !rest.is_empty() {
@@ -14,6 +15,9 @@ pub(super) fn remove_empty_inputs(source: &str) -> String {
             fixed.push_str("(ctx");
             // In a component, the options name the parent.
             rest = options.strip_prefix(", nil").unwrap_or(options);
+        } else if let Some(value) = rest.strip_prefix("\t_ := ") {
+            fixed.push_str("\t_ = ");
+            rest = value;
         } else {
             let after = skip_token(rest).unwrap_or_default();
             fixed.push_str(&rest[..rest.len() - after.len()]);
@@ -55,7 +59,7 @@ mod tests {
     #[test]
     fn call_in_a_component_keeps_its_parent() {
         let source = "aws.GetAccountId(ctx, map[string]interface{}{}, pulumi.Parent(&componentResource))";
-        assert_eq!(remove_empty_inputs(source), "aws.GetAccountId(ctx, pulumi.Parent(&componentResource))");
+        assert_eq!(correct(source), "aws.GetAccountId(ctx, pulumi.Parent(&componentResource))");
     }
 
     #[test]
@@ -72,9 +76,15 @@ mod tests {
             "é / 2",
         ] {
             let text = text.replace("CALL", CALL);
-            let fixed = remove_empty_inputs(&format!("{CALL}; {text}; {CALL}"));
+            let fixed = correct(&format!("{CALL}; {text}; {CALL}"));
             assert_eq!(fixed, format!("aws.GetRegion(ctx); {text}; aws.GetRegion(ctx)"));
         }
+    }
+
+    #[test]
+    fn unused_variable_is_assigned() {
+        let others = "\tfor _, it := range all {\n\tx, _ := f()\n`\t_ := 1`";
+        assert_eq!(correct(&format!("\t_ := tmp0\n{others}")), format!("\t_ = tmp0\n{others}"));
     }
 
     #[test]
@@ -84,7 +94,7 @@ mod tests {
             r#"f(ctx, map[string]interface{}{"name": name}, nil)"#,
             "pulumi.Any(map[string]interface{}{})",
         ] {
-            assert_eq!(remove_empty_inputs(source), source);
+            assert_eq!(correct(source), source);
         }
     }
 
@@ -92,7 +102,7 @@ mod tests {
     fn unterminated_text_stays() {
         for open in ["\"", "'", "`", "//", "/*"] {
             let source = format!("{open}{CALL}\\");
-            assert_eq!(remove_empty_inputs(&source), source);
+            assert_eq!(correct(&source), source);
         }
     }
 }

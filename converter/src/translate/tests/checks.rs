@@ -1,0 +1,90 @@
+//! Config that the program cannot honor.
+
+use super::*;
+
+fn queue(parameter: &str, rest: &str, properties: &str) -> String {
+    format!(
+        "Transform: AWS::LanguageExtensions\nParameters: {{Env: {parameter}}}\n{rest}\n\
+         Resources: {{Queue: {{Type: 'AWS::SQS::Queue', Properties: {{{properties}}}}}}}"
+    )
+}
+
+const STAGES: &str = "{Type: String, AllowedValues: [dev, prod]}";
+const IS_PROD: &str = "Conditions: {IsProd: !Equals [!Ref Env, prod]}";
+const CHOICE: &str = "QueueName: !If [IsProd, a, b]";
+const STAGE_CHECK: &str = r#"envIsValid = (env == "dev") || (env == "prod") ? true : notImplemented("invalid config: env must be dev or prod")"#;
+
+#[test]
+fn allowed_values_are_checked_before_a_condition_or_a_mapping_reads_them() {
+    check(&queue(STAGES, IS_PROD, CHOICE), &[STAGE_CHECK, r#"isProd = env == "prod""#], &[]);
+    let mapping = "Mappings: {Names: {Queue: {dev: a, prod: b}}}";
+    check(&queue(STAGES, mapping, "QueueName: !FindInMap [Names, Queue, !Ref Env]"), &[STAGE_CHECK], &[]);
+}
+
+#[test]
+fn config_that_decides_nothing_or_allows_anything_is_not_checked() {
+    let many = format!("{{Type: String, AllowedValues: {:?}}}", Vec::from_iter(0..101));
+    for template in [
+        queue(STAGES, "", "QueueName: !Ref Env"),
+        queue("{Type: String, Default: dev}", IS_PROD, CHOICE),
+        queue(&many, IS_PROD, CHOICE),
+    ] {
+        assert!(!check(&template, &[], &[]).contains("notImplemented"), "{template}");
+    }
+}
+
+#[test]
+fn default_outside_the_allowed_values_is_admitted() {
+    let template = queue("{Type: String, AllowedValues: [prod], Default: ''}", IS_PROD, CHOICE);
+    check(&template, &[r#"(env == "prod") || (env == "") ? true"#, "env must be prod or empty"], &[]);
+}
+
+#[test]
+fn number_is_compared_as_a_number() {
+    let conditions = "Conditions: {IsProd: !Equals [!Ref Env, 3]}";
+    let template =
+        queue("{Type: Number, AllowedValues: [2, 3]}", conditions, &format!("{CHOICE}, DelaySeconds: !Ref Env"));
+    check(&template, &[r#"config "env" "int""#, "(env == 2) || (env == 3) ? true"], &[]);
+}
+
+#[test]
+fn boolean_has_only_the_spellings_that_the_program_reads() {
+    let flag = "SqsManagedSseEnabled: !Ref Env";
+    check(&queue("{Type: String}", "", flag), &["env must be true or false", r#"= env == "true""#], &[]);
+    let capitalized = ["env must be true, false or False", r#"(env == "True") || (env == "true")"#];
+    check(&queue("{Type: String, Default: 'False'}", "", flag), &capitalized, &[]);
+
+    let conditions = "Conditions: {IsAuto: !Equals [!Ref Env, auto]}";
+    let optional = "SqsManagedSseEnabled: !If [IsAuto, !Ref 'AWS::NoValue', !Ref Env]";
+    check(&queue("{Type: String}", conditions, optional), &["env must be true, false or auto"], &[]);
+}
+
+#[test]
+fn parameter_of_a_loop_must_keep_its_default() {
+    let template = |parameter: &str, items: &str| {
+        format!(
+            "Transform: AWS::LanguageExtensions\nParameters: {{Env: {parameter}}}\n\
+             Mappings: {{Queues: {{dev: {{Names: [A]}}, prod: {{Names: [A, B]}}}}}}\n\
+             Resources: {{'Fn::ForEach::Queues': [Name, {items}, {{'Queue${{Name}}': {{Type: 'AWS::SQS::Queue'}}}}]}}"
+        )
+    };
+    let warnings = ["the loop is expanded for the default value of `Env`"];
+    let by_mapping = template("{Type: String, Default: dev}", "!FindInMap [Queues, !Ref Env, Names]");
+    check(&by_mapping, &[r#"config "env""#, r#"env == "dev" ? true"#, "env must be dev, for which a loop"], &warnings);
+    let by_list = template("{Type: CommaDelimitedList, Default: 'A, B'}", "!Ref Env");
+    check(&by_list, &[r#"join(",", env) == "A,B" ? true"#], &warnings);
+}
+
+#[test]
+fn parent_and_component_each_check_their_own_values() {
+    let mut diagnostics = Diagnostics::default();
+    let instance = "{Type: 'AWS::CloudFormation::Stack', Properties: {TemplateURL: c, Parameters: {Env: !Ref Env}}}";
+    let parent = format!("Parameters: {{Env: {STAGES}}}\nResources: {{Child: {instance}}}");
+    let mut parent = stack("p.yaml", parent.as_bytes(), &mut diagnostics);
+    let child = queue("{Type: String}", "", "SqsManagedSseEnabled: !Ref Env");
+    parent.nested.insert("Child".to_owned(), stack("c.yaml", child.as_bytes(), &mut diagnostics));
+    let (project, _) = finish(&parent, diagnostics);
+    assert_has(&project["main.pp"], &[STAGE_CHECK]);
+    let spellings = ["env must be true, false, True, False, TRUE or FALSE", r#"(env == "True")"#];
+    assert_has(&project["child-component/main.pp"], &spellings);
+}
