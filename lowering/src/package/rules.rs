@@ -150,7 +150,7 @@ impl Rule {
             Rule::MemberEmpty => ("member-empty", "the empty string is named Empty", MEMBERS),
             Rule::MemberStar => ("member-star", "the value * has no name here; SDK generators call it Asterisk", MEMBERS),
             Rule::MemberCodePoints => ("member-code-points", "the value has no identifier characters, so its code points are used", MEMBERS),
-            Rule::MemberWrapper => ("member-wrapper", "Input, Output, Ptr and Array get the suffix Type, since Go has wrappers of these names", MEMBERS),
+            Rule::MemberWrapper => ("member-wrapper", "Input and Output get the suffix Type, since Go has wrappers of these names", MEMBERS),
             Rule::MemberNumbered => ("member-numbered", "an earlier value has the name, so a number is appended", MEMBERS),
         }
     }

@@ -90,8 +90,8 @@ fn member_name(value: &str) -> (String, Rule) {
             let code_points = value.chars().map(|character| format!("U{:04X}", u32::from(character))).collect();
             (code_points, Rule::MemberCodePoints)
         }
-        // Go has wrapper types of these names: the last two for an enum that is an input, or in a list.
-        "Input" | "Output" | "Ptr" | "Array" => (format!("{name}Type"), Rule::MemberWrapper),
+        // Go has wrapper types of these names for every enum.
+        "Input" | "Output" => (format!("{name}Type"), Rule::MemberWrapper),
         _ => (name, Rule::MemberWords),
     }
 }
@@ -132,10 +132,6 @@ mod tests {
                 &["Input", "InputAndOutput", "OUTPUT"],
                 &[("InputType", "Input"), ("InputAndOutput", "InputAndOutput"), ("OutputType", "OUTPUT")],
             ),
-            (
-                &["PTR", "array", "STRING_ARRAY"],
-                &[("PtrType", "PTR"), ("ArrayType", "array"), ("StringArray", "STRING_ARRAY")],
-            ),
             (&["", "A"], &[("Empty", ""), ("A", "A")]),
             (&["GET", "*"], &[("Get", "GET"), ("", "*")]),
             (&["Asterisk", "*"], &[("Asterisk2", "Asterisk"), ("", "*")]),
@@ -162,7 +158,6 @@ mod tests {
             (&["a2"], &[("a", "A", false), ("A", "A2", false)], &[("A22", "a2")]),
             // Another spelling of an absent value takes its name.
             (&["A"], &[("a", "A", false)], &[("A", "A")]),
-            (&["ARRAY"], &[("ARRAY", "Array", false)], &[("Array", "ARRAY")]),
             // Both spellings have had the name.
             (&["a", "A"], &[("a", "A", true), ("A", "A", false)], &[("A2", "a"), ("A", "A")]),
         ] {
