@@ -113,7 +113,7 @@ impl Function {
             return Ok(Map::new());
         }
         let result = self.call(Arguments(arguments), context).await?;
-        context.secret_results.learn(&result);
+        context.secret_results.learn(arguments, &result);
         Ok(match arguments.values().any(Value::contains_secret) {
             true => result.into_iter().map(|(name, value)| (name, Value::secret(value.into_unsecret()))).collect(),
             false => result,

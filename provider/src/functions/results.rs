@@ -25,7 +25,7 @@ struct Learned {
 }
 
 impl SecretResults {
-    pub(super) fn learn(&self, result: &Map) {
+    pub(super) fn learn(&self, arguments: &Map, result: &Map) {
         let mut found = BTreeSet::new();
         result.values().for_each(|value| redact::collect(value, false, &mut found));
         // A program may take one field of a document. Most, such as a database's host and engine, are harmless.
@@ -33,6 +33,9 @@ impl SecretResults {
             let fields = document.as_object().into_iter().flatten().filter_map(|(name, it)| Some((name, it.as_str()?)));
             found.extend(fields.filter(|(name, text)| detector::is_doubtful(name, text)).map(|(_, it)| it.to_owned()));
         }
+
+        // A generated user name can repeat the id that selected the resource, which is never encrypted.
+        found.retain(|text| !arguments.values().any(|it| matches!(it, Value::String(argument) if argument == text)));
 
         let mut learned = self.0.write().unwrap_or_else(PoisonError::into_inner);
         for text in found.into_iter().filter(|it| it.len() >= MIN_SECRET_LENGTH && !matches!(&**it, "true" | "false")) {
@@ -73,11 +76,12 @@ mod tests {
     fn result_is_marked_whole_or_as_a_long_part_and_harmless_fields_are_not() {
         let results = SecretResults::default();
         let document = r#"{"engine": "postgres", "password": "summer-of-69"}"#;
-        for secret in ["otter", "Zk3Jq8Lm2Xv9", "true", document] {
-            results.learn(&Map::from([
-                ("value".to_owned(), Value::secret(secret)),
-                ("arn".to_owned(), "plain-name".into()),
-            ]));
+        let arguments = Map::from([("id".to_owned(), "own-name".into()), ("key".to_owned(), Value::secret("otter"))]);
+        for secret in ["otter", "Zk3Jq8Lm2Xv9", "true", "own-name", document] {
+            results.learn(
+                &arguments,
+                &Map::from([("value".to_owned(), Value::secret(secret)), ("arn".to_owned(), "plain-name".into())]),
+            );
         }
 
         for (text, is_secret) in [
@@ -88,6 +92,7 @@ mod tests {
             ("postgres", false),
             ("true", false),
             ("plain-name", false),
+            ("own-name", false),
         ] {
             let mut inputs = Map::from([("list".to_owned(), vec![Value::from(text)].into())]);
             results.mark(&mut inputs);
