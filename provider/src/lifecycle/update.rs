@@ -438,11 +438,11 @@ impl<T: CloudControl> Updater<'_, T> {
         for read in &mut reads {
             inputs().for_each(|inputs| state::secrets::mark(inputs, read, Object::of(self.resource_type)));
         }
-        // The detector marks a whole text, of which AWS may quote only the credential.
-        let mut texts = BTreeSet::new();
-        reads.iter().flat_map(Map::values).for_each(|value| redact::collect(value, false, &mut texts));
-        let words = texts.iter().flat_map(|text| detector::credential_parts(text));
-        reads.push(Map::from([(String::new(), words.map(Value::secret).collect())]));
+        // The detector marks a whole string, of which AWS may quote only the credential.
+        let mut strings = BTreeSet::new();
+        reads.iter().flat_map(Map::values).for_each(|value| redact::collect(value, false, &mut strings));
+        let parts = strings.iter().flat_map(|string| detector::credential_parts(string));
+        reads.push(Map::from([(String::new(), parts.map(Value::secret).collect())]));
 
         let secrets = Secrets::of(inputs().chain([&self.request.olds]).chain(&reads));
         tap::record_secrets(&secrets);
