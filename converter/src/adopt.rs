@@ -11,6 +11,7 @@
 //! | `literal`, `masks`, `patch` | edits that give a declaration AWS's values, without its secrets |
 //! | `references`, `ignored`, `checked` | references that cannot stay; `ignoreChanges`; default tags and generated names |
 //! | `reconcile` | the edited templates, and the state that belongs to them |
+//! | `guard` | the resource that stops a deployment before the import |
 //! | `config` | the values of the program's secret config |
 //! | `report`, `risks` | the report, and warnings about the release |
 //! | `retain`, `release` | the retaining templates, and the script that deletes the stack |
@@ -21,6 +22,7 @@ pub(crate) mod cloudformation;
 mod config;
 mod deployed;
 mod evaluate;
+pub(crate) mod guard;
 pub(crate) mod ignored;
 mod inputs;
 pub(crate) mod literal;
@@ -197,7 +199,8 @@ async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source
     let mut tags = deployed.description.tags.clone();
     // Service Catalog and other services tag stacks under this prefix, which no user may write.
     tags.retain(|key, _| !key.starts_with("aws:"));
-    let (program, adoption) = reconcile::run((&stack, &deployed, &survey), &exports, &mut tags);
+    let (mut program, adoption) = reconcile::run((&stack, &deployed, &survey), &exports, &mut tags);
+    guard::add(&mut program.template);
 
     let notification_arns = deployed.description.notification_arns.clone();
     let running = RunningStack { region: session.region, tags, notification_arns, ..RunningStack::default() };

@@ -69,7 +69,7 @@ use std::path::Path;
 use std::pin::pin;
 use std::time::Duration;
 
-pub(crate) use imports::{guards_only, imports};
+pub(crate) use imports::{adoption_guard, guards_only, imports};
 use indicatif::ProgressBar;
 use provider::aws::Inventory;
 pub(crate) use selection::Filters;

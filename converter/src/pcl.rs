@@ -41,6 +41,7 @@ pub(crate) enum Term {
 pub(crate) enum Operator {
     Equal,
     NotEqual,
+    Less,
     And,
     Or,
 }
@@ -68,9 +69,8 @@ impl Term {
         Self::Choice(Box::new([condition, then, otherwise]))
     }
 
-    pub fn all(conditions: Vec<Self>) -> Self {
-        <[Self; 1]>::try_from(conditions)
-            .map_or_else(|conditions| Self::Operation(Operator::And, conditions), |[only]| only)
+    pub fn joined_by(operator: Operator, operands: Vec<Self>) -> Self {
+        <[Self; 1]>::try_from(operands).map_or_else(|operands| Self::Operation(operator, operands), |[only]| only)
     }
 
     /// Calls a function of the provider.

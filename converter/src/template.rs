@@ -41,6 +41,8 @@ pub(crate) struct Template {
     pub mappings: Vec<(String, Expr)>,
     /// Each follows those that it uses.
     pub conditions: Vec<(String, Condition)>,
+    /// The results of the conditions in a running stack, as far as they are known.
+    pub deployed_conditions: BTreeMap<String, bool>,
     /// Each follows those that it depends on. Types with a native equivalent are already replaced.
     pub resources: Vec<Resource>,
     pub outputs: Vec<Output>,
@@ -97,7 +99,7 @@ pub(crate) struct Resource {
     pub ignored: Vec<PropertyPath>,
     /// It has `protect`, whether or not it is retained.
     pub is_protected: bool,
-    /// It is the import guard of a discovery, and stands for nothing in AWS.
+    /// It is an import guard, and stands for nothing in AWS.
     pub is_guard: bool,
 }
 
@@ -123,6 +125,28 @@ impl Template {
 }
 
 impl Resource {
+    /// Returns a protected declaration without properties.
+    pub fn protected(name: String, type_name: &str, at: Location) -> Self {
+        Self {
+            name,
+            type_name: type_name.to_owned(),
+            origin: None,
+            condition: None,
+            for_each: None,
+            properties: Vec::new(),
+            depends_on: Vec::new(),
+            // The default would retain a database, as CloudFormation does.
+            deletion_policy: Some(Expr { at: at.clone(), kind: ExprKind::String("Delete".to_owned()) }),
+            update_replace_policy: None,
+            unsupported: Vec::new(),
+            comments: Vec::new(),
+            ignored: Vec::new(),
+            is_protected: true,
+            is_guard: false,
+            at,
+        }
+    }
+
     pub fn property(&self, name: &str) -> Option<&Expr> {
         self.properties.iter().find(|(key, _)| key == name).map(|(_, value)| value)
     }

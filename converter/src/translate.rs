@@ -37,6 +37,7 @@ use serde_json::Value as Json;
 pub(crate) use settings::secret_name;
 pub(crate) use shape::find_property;
 
+use self::eventual::Arguments;
 use crate::diagnostic::Diagnostics;
 use crate::pcl::comment_text;
 use crate::template::Stack;
@@ -71,30 +72,34 @@ pub(crate) fn translate(stack: &Stack, options: &Options, diagnostics: &mut Diag
 
 /// Also returns the keys of the program's config.
 pub(crate) fn with_keys(stack: &Stack, options: &Options, diagnostics: &mut Diagnostics) -> (Project, Keys) {
-    let mut project = Project::from([("Pulumi.yaml".to_owned(), project_file(stack, options))]);
+    let mut project = Project::new();
     let mut interfaces = BTreeMap::new();
     let directories = components::directories(stack);
-    let mut eventual = eventual::parameters(std::iter::once(stack).chain(directories.iter().rev().map(|(it, _)| *it)));
+    let mut arguments = eventual::arguments(std::iter::once(stack).chain(directories.iter().rev().map(|(it, _)| *it)));
     for (nested, directory) in directories {
-        let eventual = eventual.remove(nested.template.file.as_str()).unwrap_or_default();
+        let arguments = arguments.remove(nested.template.file.as_str()).unwrap_or_default();
         let (text, interface) =
-            program::translate(nested, Some(&directory), eventual, options, &interfaces, diagnostics);
+            program::translate(nested, Some(&directory), &arguments, options, &interfaces, diagnostics);
         project.insert(format!("{directory}/main.pp"), text);
         interfaces.insert(nested.template.file.as_str(), interface);
     }
-    let (text, interface) = program::translate(stack, None, HashMap::new(), options, &interfaces, diagnostics);
+    let (text, interface) = program::translate(stack, None, &Arguments::default(), options, &interfaces, diagnostics);
     project.insert("main.pp".to_owned(), text);
+    project.insert("Pulumi.yaml".to_owned(), project_file(stack, options, &interface.project_defaults));
     (project, interface.keys)
 }
 
 /// Writes `Pulumi.yaml`. Values are in JSON syntax, which YAML reads as written.
-fn project_file(stack: &Stack, options: &Options) -> String {
+fn project_file(stack: &Stack, options: &Options, defaults: &[(String, String)]) -> String {
     let mut text = format!("name: {}\nruntime: pcl\n", Json::from(options.project.as_str()));
     if let Some(summary) = comment_text(stack.template.description.as_deref().unwrap_or_default()).lines().next() {
         text += &format!("description: {}\n", Json::from(summary));
     }
     // A logical id can be longer than the name that is generated from it may be.
     text += "config:\n  aws-native:autoNaming:\n    value:\n      autoTrim: true\n";
+    for (key, value) in defaults {
+        text += &format!("  {}:\n    value: {}\n", Json::from(key.as_str()), Json::from(value.as_str()));
+    }
     if let Some(running) = &options.running {
         text += &format!("  aws-native:region:\n    value: {}\n", Json::from(running.region.as_str()));
         if !running.tags.is_empty() {

@@ -63,7 +63,8 @@ def adopt(sandbox: Sandbox, aws: Emulator, stack: str, known: Mapping[str, str])
     result = Adoption(
         sections=_read_report((sandbox.project / "adoption.txt").read_text()), stored=len(stored), asked=asked
     )
-    result.imported = {(it["type"], it["id"]) for it in sandbox.resources() if it["type"].startswith("aws-native:")}
+    native = [it for it in sandbox.resources() if it["type"].startswith("aws-native:")]
+    result.imported = {(it["type"], it["id"]) for it in native if it["id"] != "import-guard"}
     result.updates = up_without_writes(sandbox, aws)
     output += sandbox.pulumi("preview", "--expect-no-changes", "--diff", with_stderr=True)
     up_without_writes(sandbox, aws, "--refresh")

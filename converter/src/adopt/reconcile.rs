@@ -21,7 +21,7 @@ use super::survey::{Finding, Found, Survey, instance_name, logical_id, qualified
 use super::unknowns::Unknowns;
 use super::{Import, checked, config, ignored, inputs, literal};
 use crate::diagnostic::Location;
-use crate::template::{ExprKind, Resource, Stack, Template};
+use crate::template::{Condition, ExprKind, Resource, Stack, Template};
 use crate::translate::{self, CUSTOM_RESOURCE};
 use crate::withheld::Withheld;
 
@@ -158,9 +158,13 @@ impl Reconciler<'_> {
             values.extend(scope.value(&output.value, &UNKNOWN).map(|value| (output.name.clone(), value)));
         }
 
+        let holds = |name: &String| Some((name.clone(), scope.holds(&Condition::Named(name.clone()))?));
+        let deployed_conditions = template.conditions.iter().filter_map(|(name, _)| holds(name)).collect();
+        let template = Template { resources, outputs, deployed_conditions, ..template.clone() };
+
         self.result.withheld.extend(config::stand_ins(&scope.unknowns, parent));
         self.result.unknowns.insert(id.clone(), scope.unknowns);
-        (Stack { template: Template { resources, outputs, ..template.clone() }, nested, id: stack.id.clone() }, values)
+        (Stack { template, nested, id: stack.id.clone() }, values)
     }
 
     fn native(&mut self, resource: &mut Resource, found: &Found, context: &mut Context<'_>) {

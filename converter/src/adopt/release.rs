@@ -69,7 +69,7 @@ pub(super) fn files(
     import.extend(profile.map(|profile| format!(" --profile {}", quote(profile))));
     diagnostics.conclude(warning(
         &root.template.at,
-        "`pulumi up` before the import would create every resource a second time",
+        "`pulumi up` fails until you import the resources",
         format!("replace STACK with the name of your Pulumi stack, and run `{IMPORT_COMMAND} {import}`"),
     ));
 

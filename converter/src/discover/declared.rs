@@ -13,13 +13,13 @@ pub(super) fn among<'n>(names: &HashSet<&'n str>, directory: &Path) -> HashSet<&
     if declared.is_empty() { names.clone() } else { declared }
 }
 
-/// Whether the program in `directory` declares an import guard.
-pub(super) fn has_guard(directory: &Path) -> bool {
-    let mut has_guard = false;
-    crate::load::visit_sources(directory, &mut |text| {
-        has_guard |= candidates(text).any(|name| super::guard::number(name).is_some());
-    });
-    has_guard
+/// Whether the program of the current project declares a name that passes `test`.
+pub(super) fn any(test: impl Fn(&str) -> bool) -> bool {
+    let mut is_declared = false;
+    if let Some(directory) = crate::load::project_directory() {
+        crate::load::visit_sources(&directory, &mut |text| is_declared |= candidates(text).any(&test));
+    }
+    is_declared
 }
 
 /// Returns the quoted strings, the labels of PCL, and the keys and `name` values of YAML, on the lines that are not comments.

@@ -14,7 +14,7 @@ use super::record::Record;
 use super::selection::Owner;
 use super::shared_lists::{self, Filler};
 use super::{Discovery, config, guard, manifest};
-use crate::adopt::{Import, ignored, literal};
+use crate::adopt::{self, Import, ignored, literal};
 use crate::diagnostic::{Diagnostics, Location, warning};
 use crate::template::{Expr, ExprKind, Resource, Stack, Template};
 use crate::translate::{Options, RunningStack};
@@ -150,7 +150,8 @@ impl<'a> Builder<'a> {
         }
 
         let guards: BTreeSet<_> = entries.iter().filter_map(|entry| entry.guard).collect();
-        let mut resources: Vec<_> = guards.into_iter().map(|number| guard::declaration(number, location())).collect();
+        let mut resources: Vec<_> =
+            guards.into_iter().map(|number| adopt::guard::declaration(guard::name(number), location())).collect();
         for position in cycles::order(self.discovery.kept(), &mut edges) {
             let Some((program, mut references, comments)) = drafts.remove(&position) else { continue };
             let dropped: Vec<_> =
@@ -208,7 +209,7 @@ impl<'a> Builder<'a> {
         // The name comes first, where a reader looks for it.
         let own = found.resource.auto_name().and_then(|name| found.resource.properties().get(name.property));
         properties.sort_by_key(|(key, _)| own.is_none_or(|own| own.cfn_name() != key));
-        Resource { properties, comments, ..resource(name.clone(), found.type_name(), at.clone()) }
+        Resource { properties, comments, ..Resource::protected(name.clone(), found.type_name(), at.clone()) }
     }
 
     /// `references` are in the order of their ranges.
@@ -231,26 +232,4 @@ impl<'a> Builder<'a> {
 
 fn location() -> Location {
     Location { file: manifest::FILE.into(), line: 1, column: 1 }
-}
-
-/// Returns a protected declaration without properties.
-pub(super) fn resource(name: String, type_name: &str, at: Location) -> Resource {
-    Resource {
-        name,
-        type_name: type_name.to_owned(),
-        origin: None,
-        condition: None,
-        for_each: None,
-        properties: Vec::new(),
-        depends_on: Vec::new(),
-        // The default would retain a database, as CloudFormation does.
-        deletion_policy: Some(Expr { at: at.clone(), kind: ExprKind::String("Delete".to_owned()) }),
-        update_replace_policy: None,
-        unsupported: Vec::new(),
-        comments: Vec::new(),
-        ignored: Vec::new(),
-        is_protected: true,
-        is_guard: false,
-        at,
-    }
 }

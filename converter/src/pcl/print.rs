@@ -111,6 +111,7 @@ impl Printer {
                 let symbol = match operator {
                     Operator::Equal => " == ",
                     Operator::NotEqual => " != ",
+                    Operator::Less => " < ",
                     Operator::And => " && ",
                     Operator::Or => " || ",
                 };

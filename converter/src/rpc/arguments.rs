@@ -21,16 +21,16 @@ pub(super) struct ConvertArguments {
 /// Imports the resources of a running CloudFormation stack, or discovered ones.
 #[derive(Parser)]
 #[command(name = "pulumi import --from cloudformation --", no_binary_name = true)]
-#[command(group = clap::ArgGroup::new("running").args(["stack", "discover"]).required(true))]
+#[command(group = clap::ArgGroup::new("running").args(["stack", "discover", "new_stack"]).required(true).multiple(true))]
 pub(super) struct ImportArguments {
     /// The name or ARN of the CloudFormation stack
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", conflicts_with = "discover")]
     pub stack: Option<String>,
     /// Import the existing resources that the filters select
     #[arg(long)]
     pub discover: bool,
-    /// Import nothing from AWS, and let this stack of a discovered program create resources of its own
-    #[arg(long, requires = "discover", conflicts_with = "stack")]
+    /// Import nothing from AWS, and let this stack of an adopted or discovered program create resources of its own
+    #[arg(long, conflicts_with = "stack")]
     pub new_stack: bool,
     /// The Pulumi stack that you import into; it gets the values that the program reads from secret config
     #[arg(long, value_name = "STACK", conflicts_with = "new_stack", value_parser = NonEmptyStringValueParser::new())]

@@ -3,8 +3,8 @@
 //! A condition treats every value but one as "otherwise", so `Prod` for `prod` would delete production's resources.
 //! CloudFormation rejects such a value. Config that only fills a property is not checked, so that it can take new values.
 //!
-//! Each check is a variable that nothing reads: a value that passed through the placeholder would lose its type, and C#
-//! would then compare references. Generated code evaluates it before any resource, and so does our YAML host.
+//! Each check is a variable that nothing reads: a value that passed through the placeholder would lose its type.
+//! Generated code evaluates it before any resource, and so does our YAML host.
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -17,7 +17,7 @@ use crate::template::{Expr, ExprKind, Parameter};
 /// The YAML host and `scripts/converter` recognize a check by this start of its note.
 const PREFIX: &str = "invalid config: ";
 
-/// A longer list, such as one of instance types, would nest deeper than Pulumi's generators allow.
+/// A longer list, such as one of instance types, would fill the program.
 const MAX_VALUES: usize = 100;
 
 #[derive(Default)]
@@ -55,9 +55,7 @@ impl<'a> Translator<'a> {
 
     fn parameter_check(&mut self, parameter: &'a Parameter) -> Option<Declaration> {
         let name = parameter.name.as_str();
-        // Generated code cannot wait for an output here, and the config of an SSM-typed parameter is only a name.
-        let is_output = self.is_secret_config(parameter) || self.eventual.contains_key(name);
-        if is_output || parameter.is_ssm_name || parameter.has_dynamic_default() {
+        if !self.is_checkable(parameter) {
             return None;
         }
         let variable = self.parameters.get_mut(name).filter(|it| it.is_used || parameter.decides_loop)?;
@@ -91,7 +89,7 @@ impl<'a> Translator<'a> {
     }
 
     /// Returns the values that the program honors, or none if it honors any.
-    fn known_values(&self, parameter: &'a Parameter) -> Vec<String> {
+    pub(super) fn known_values(&self, parameter: &'a Parameter) -> Vec<String> {
         let name = parameter.name.as_str();
         let (is_boolean, compared) = (self.checks.booleans.contains(name), self.compared.get(name));
         let mut values = Vec::from_iter(parameter.allowed_values.iter().map(String::as_str));
@@ -103,7 +101,8 @@ impl<'a> Translator<'a> {
                 return Vec::new();
             }
             values.extend(["true", "false"]);
-            values.extend(self.passed_spellings());
+            // A component cannot see what its instances pass.
+            values.extend(["True", "False", "TRUE", "FALSE"].into_iter().filter(|_| self.is_component));
             // A condition may exempt a value such as `auto` from being read as a boolean.
             values.extend(compared.into_iter().flatten());
         }
@@ -113,23 +112,56 @@ impl<'a> Translator<'a> {
         values.into_iter().filter(|value| listed.insert(*value)).map(str::to_owned).collect()
     }
 
-    /// The further spellings of a boolean that a component accepts, because it cannot see what its instances pass.
-    pub(super) fn passed_spellings(&self) -> &'static [&'static str] {
-        if self.is_component { &["True", "False", "TRUE", "FALSE"] } else { &[] }
+    /// Returns the key or index of a lookup that CloudFormation fails unless `is_valid`, whereas TypeScript would
+    /// continue with `undefined`. Under a condition, or with an output, the check must stay in its place.
+    pub(super) fn checked_key(&mut self, subject: &str, key: Term, is_valid: Term, note: &str) -> Term {
+        let stop = Term::placeholder(&format!("{PREFIX}{note}"));
+        if self.guards > 0 || self.has_output(&is_valid) {
+            return Term::choice(is_valid, key, stop);
+        }
+        self.share_constant(&format!("{subject} is valid"), Term::choice(is_valid, Term::Boolean(true), stop));
+        key
+    }
+
+    /// Returns the values that a key of a mapping can have, or `None` if it can have any.
+    pub(super) fn possible_values(&self, key: &'a Expr) -> Option<Vec<&'a str>> {
+        match &key.kind {
+            ExprKind::Parameter(name) => {
+                let parameter = self.parameters.get(name.as_str())?.source;
+                let is_checked = self.is_checkable(parameter) && parameter.allowed_values.len() < MAX_VALUES;
+                let values = parameter.allowed_values.iter().chain(&parameter.default).map(String::as_str);
+                (is_checked && !parameter.allowed_values.is_empty()).then(|| values.collect())
+            }
+            ExprKind::FindInMap { mapping, keys, default: None } => {
+                let (rows, column) = (self.mappings.get(mapping.as_str())?.source.entries(), keys[1].constant()?);
+                let values = rows.iter().filter_map(|(row, _)| self.mapping_values.get(&[mapping, row, column]));
+                values.map(|value| value.constant()).collect()
+            }
+            _ => key.constant().map(|text| vec![text]),
+        }
+    }
+
+    /// Generated code cannot wait for an output in a check, and the config of an SSM-typed parameter is only a name.
+    fn is_checkable(&self, parameter: &Parameter) -> bool {
+        let is_output =
+            self.is_secret_config(parameter) || self.arguments.outputs.contains_key(parameter.name.as_str());
+        !is_output && !parameter.is_ssm_name && !parameter.has_dynamic_default()
     }
 
     fn check(&mut self, variable: &str, value: &Term, known: Vec<Term>, note: &str) -> Declaration {
-        let equals = |known| Term::Operation(Operator::Equal, vec![value.clone(), known]);
-        let tests = Vec::from_iter(known.into_iter().map(equals));
-        let test =
-            <[Term; 1]>::try_from(tests).map_or_else(|tests| Term::Operation(Operator::Or, tests), |[only]| only);
+        let test = is_one_of(value, known);
         let check = Term::choice(test, Term::Boolean(true), Term::placeholder(&format!("{PREFIX}{note}")));
         let name = self.names.add(&format!("{variable} is valid"), "Check");
         Declaration { comments: Vec::new(), body: Body::Local(name, check) }
     }
 }
 
-fn one_of(key: &str, values: &[String]) -> String {
+pub(super) fn is_one_of(value: &Term, known: impl IntoIterator<Item = Term>) -> Term {
+    let tests = known.into_iter().map(|known| Term::Operation(Operator::Equal, vec![value.clone(), known]));
+    Term::joined_by(Operator::Or, tests.collect())
+}
+
+pub(super) fn one_of(key: &str, values: &[String]) -> String {
     let values = Vec::from_iter(values.iter().map(|value| if value.is_empty() { "empty" } else { value }));
     match values.split_last() {
         Some((last, others)) if !others.is_empty() => format!("{key} must be {} or {last}", others.join(", ")),

@@ -25,6 +25,8 @@ pub(super) struct Interface {
     pub outputs: BTreeMap<String, String>,
     /// Only those of the root program are keys of a stack.
     pub keys: Keys,
+    /// The config keys whose default is in `Pulumi.yaml`, each with that default.
+    pub project_defaults: Vec<(String, String)>,
 }
 
 /// By the file of the template.

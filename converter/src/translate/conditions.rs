@@ -2,14 +2,16 @@
 //!
 //! Pulumi's generators can only make a resource conditional on a plain value: with an output, they create it in a
 //! callback, after its dependents. Inside a condition, pseudo parameters are therefore config, not function results.
+//! A comparison that needs an output is written out in each property, and cannot decide whether a resource exists.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap};
 
 use super::program::Translator;
 use super::shape::Shape;
-use crate::diagnostic::Location;
 use crate::pcl::{Body, Declaration, Operator, Term};
 use crate::template::{Condition, Expr, ExprKind, Template};
+
+const DEPLOYED_NOTE: &str = "As deployed. The template compares a value that is not known when the program starts.";
 
 pub(super) fn compared_parameters(template: &Template) -> HashMap<&str, BTreeSet<&str>> {
     let mut names: HashMap<_, BTreeSet<_>> = HashMap::new();
@@ -32,40 +34,52 @@ impl<'a> Translator<'a> {
     pub(super) fn condition(&mut self, condition: &'a Condition) -> Term {
         match condition {
             Condition::Constant(value) => Term::Boolean(*value),
-            Condition::Named(name) => self.conditions.get_mut(name.as_str()).map_or(Term::Null, |variable| {
-                variable.is_used = true;
-                Term::name(&variable.name)
-            }),
-            Condition::Equals(values) => {
-                let [left, right] = &**values;
-                let operands = vec![self.compared_value(left, right), self.compared_value(right, left)];
-                self.note_if_eventual("condition", &operands, &left.at);
-                Term::Operation(Operator::Equal, operands)
-            }
+            Condition::Named(name) => match self.eventual_conditions.inlined(name).filter(|_| !self.in_condition) {
+                Some(definition) => self.condition(definition),
+                None => self.conditions.get_mut(name.as_str()).map_or(Term::Null, |variable| {
+                    variable.is_used = true;
+                    Term::name(&variable.name)
+                }),
+            },
+            Condition::Equals(values) => self.comparison(values),
             Condition::Not(operand) => self.condition(operand).negated(),
             Condition::And(operands) => self.operation(Operator::And, operands),
             Condition::Or(operands) => self.operation(Operator::Or, operands),
         }
     }
 
-    /// Warns if a comparison reads an output, which generated code compares without waiting for its value.
-    pub(super) fn note_if_eventual(&mut self, subject: &str, operands: &[Term], at: &Location) {
-        // A component's input that may be secret has no wrapper here, so `has_output` does not find it.
-        let inputs = self.eventual.keys().filter_map(|name| self.parameters.get(name));
-        let inputs: HashSet<_> = inputs.map(|input| input.name.as_str()).collect();
-        let mut is_input = |term: &Term| matches!(term, Term::Name(name) if inputs.contains(name.as_str()));
+    /// Translates the condition of a resource.
+    pub(super) fn plain_condition(&mut self, condition: &'a Condition) -> Term {
+        let outer = std::mem::replace(&mut self.in_condition, true);
+        let term = self.condition(condition);
+        self.in_condition = outer;
+        term
+    }
 
-        if operands.iter().any(|operand| self.has_output(operand) || operand.any(&mut is_input)) {
-            let message = format!("this {subject} is not known when the program starts");
-            self.note(at, message, "in languages other than YAML, compare plain config instead");
+    fn comparison(&mut self, values: &'a [Expr; 2]) -> Term {
+        if self.eventual_conditions.are_never_equal(values) {
+            return Term::Boolean(false);
         }
+        let output = values.iter().find(|it| self.eventual_conditions.classify_operand(it).is_some());
+        if let Some(output) = output.filter(|_| self.in_condition) {
+            // Whoever replaces the placeholder needs the parameters.
+            output.walk(&mut |it| {
+                if let ExprKind::Parameter(name) = &it.kind {
+                    self.parameters.entry(name).and_modify(|variable| variable.is_used = true);
+                }
+            });
+            let message =
+                format!("a resource's condition compares `{output}`, which is not known when the program starts");
+            let placeholder = self.placeholder(&output.at, message, "compare plain config instead");
+            // The comparison gives the placeholder a type, without which the resource would be a list.
+            return Term::Operation(Operator::Equal, vec![placeholder, Term::Boolean(true)]);
+        }
+        let [left, right] = values;
+        Term::Operation(Operator::Equal, vec![self.compared_value(left, right), self.compared_value(right, left)])
     }
 
     fn operation(&mut self, operator: Operator, operands: &'a [Condition]) -> Term {
-        match operands {
-            [only] => self.condition(only),
-            _ => Term::Operation(operator, operands.iter().map(|operand| self.condition(operand)).collect()),
-        }
+        Term::joined_by(operator, operands.iter().map(|operand| self.condition(operand)).collect())
     }
 
     /// Translates one side of `Fn::Equals`. CloudFormation compares text, so both sides need the same type.
@@ -112,7 +126,16 @@ impl<'a> Translator<'a> {
         self.in_condition = true;
         for (name, condition) in self.stack.template.conditions.iter().rev() {
             let Some(variable) = self.conditions.get(name.as_str()).filter(|it| it.is_used) else { continue };
-            let body = Body::Local(variable.name.clone(), self.condition(condition));
+            let variable = variable.name.clone();
+            let deployed = self.stack.template.deployed_conditions.get(name);
+            let value = match deployed.filter(|_| self.eventual_conditions.contains(name)) {
+                Some(holds) => {
+                    self.notes.push(DEPLOYED_NOTE.to_owned());
+                    Term::Boolean(*holds)
+                }
+                None => self.condition(condition),
+            };
+            let body = Body::Local(variable, value);
             declarations.push(Declaration { comments: std::mem::take(&mut self.notes), body });
         }
         self.in_condition = false;

@@ -60,7 +60,7 @@ impl<'a> Translator<'a> {
 
         let parameter = variable.source;
         let mut term = Term::name(&variable.name);
-        let eventual = self.eventual.get(name).copied();
+        let eventual = self.arguments.outputs.get(name).copied();
         let is_secret =
             parameter.is_secret || parameter.has_dynamic_default() || eventual == Some(Eventual::MaybeSecret);
         if is_secret && !self.is_secret_config(parameter) && !self.in_condition {
@@ -80,9 +80,7 @@ impl<'a> Translator<'a> {
             (Shape::Integer | Shape::Number, Shape::Any) => term.into_string(),
             (Shape::String, Shape::Boolean) if !parameter.is_optional => {
                 self.checks.booleans.insert(name);
-                let own = parameter.default.iter().chain(&parameter.allowed_values).map(String::as_str);
-                let passed = self.passed_spellings().iter().filter(|_| parameter.allowed_values.is_empty());
-                truth(term, own.chain(self.compared.get(name).into_iter().flatten().chain(passed).copied()))
+                truth(term, self.known_values(parameter).iter().map(String::as_str))
             }
             _ => term,
         }
@@ -108,7 +106,7 @@ impl<'a> Translator<'a> {
                 continue;
             };
 
-            let config = Config {
+            let mut config = Config {
                 name: variable.name.clone(),
                 key: Some(config_key(&parameter.name)).filter(|key| !self.is_component && keys.insert(key.clone())),
                 shape: self.config_shape(parameter),
@@ -132,11 +130,25 @@ impl<'a> Translator<'a> {
             }
 
             let key = config.key.as_ref().unwrap_or(&config.name).clone();
+            if let Some(default) = parameter.default.as_ref().filter(|_| self.would_lose_empty(parameter, &config)) {
+                config.default = None;
+                config.description += &format!("\nPulumi.yaml has the default, {default}.");
+                self.project_defaults.push((key.clone(), default.clone()));
+            }
             self.keys.parameters.insert(parameter.name.clone(), (key, config.shape.clone()));
             declarations.push(config.declaration());
         }
 
         declarations
+    }
+
+    /// Whether the template gives `""` a meaning, which TypeScript and Go would replace with a default in the program.
+    fn would_lose_empty(&self, parameter: &Parameter, config: &Config) -> bool {
+        let compared = self.compared.get(parameter.name.as_str()).into_iter().flatten().copied();
+        let mut values = compared.chain(parameter.allowed_values.iter().map(String::as_str));
+        let has_default =
+            matches!((&config.shape, &config.default), (Shape::String, Some(it)) if *it != Term::string(""));
+        has_default && !parameter.is_secret && values.any(str::is_empty)
     }
 
     /// Declares the mappings that are read with a computed key.

@@ -1,10 +1,13 @@
 //! Translates intrinsic functions.
 
+use std::collections::BTreeSet;
+
 use super::config::truth;
+use super::names::config_key;
 use super::program::Translator;
 use super::shape::Shape;
 use crate::diagnostic::{error, suggest};
-use crate::pcl::{self, Term};
+use crate::pcl::{self, Operator, Term};
 use crate::template::{DynamicReference, Expr, ExprKind, Pseudo};
 
 /// The most letters and digits that `last_words` takes, unless the last word alone is longer.
@@ -31,7 +34,14 @@ impl<'a> Translator<'a> {
             },
             ExprKind::Select { index, list } => {
                 let item = if matches!(list.kind, ExprKind::List(_)) { shape } else { &Shape::String };
-                let (list, index) = (self.exact_list(list, item), self.value(index, &Shape::Integer));
+                let (configured, is_first) = (configured_list(list), index.constant() == Some("0"));
+                let (list, mut index) = (self.exact_list(list, item), self.value(index, &Shape::Integer));
+                if let Some(name) = configured.filter(|_| !is_first) {
+                    let length = list.clone().in_branches(&|list| Term::Call("length", vec![list]));
+                    let has_item = Term::Operation(Operator::Less, vec![index.clone(), length]);
+                    let note = format!("{} has too few items", config_key(name));
+                    index = self.checked_key(name, index, has_item, &note);
+                }
                 if index.any(&mut |it| matches!(it, Term::Choice(_))) {
                     return list.index(index);
                 }
@@ -174,13 +184,54 @@ impl<'a> Translator<'a> {
         variable.is_used = true;
         let table = Term::name(&variable.name);
         keys.iter().for_each(|key| self.checks.add_selectors(key));
-        let [first, second] = keys.each_ref().map(|key| self.string(key));
-        let value = table.index(first).index(second);
-        match default {
-            Some(default) => Term::Call("try", vec![value, self.value(default, shape)]),
-            None if matches!(shape, Shape::Boolean) => truth(value, self.true_spellings.iter().copied()),
-            None => value,
+        let [first, mut second] = keys.each_ref().map(|key| self.string(key));
+        if let Some(default) = default {
+            self.guards += 1;
+            let default = self.value(default, shape);
+            self.guards -= 1;
+            return Term::Call("try", vec![table.index(first).index(second), default]);
         }
+
+        if self.may_lack_value(mapping, keys) {
+            // A second translation counts toward the size limit, which nested lookups could otherwise evade.
+            let [first, key] = keys.each_ref().map(|key| self.string(key));
+            let exists = Term::Operation(Operator::NotEqual, vec![table.clone().index(first).index(key), Term::Null]);
+            let note =
+                format!("the mapping {mapping} has no value for {} and {}", subject(&keys[0]), subject(&keys[1]));
+            second = self.checked_key(&format!("{mapping} key"), second, exists, &note);
+        }
+        let value = table.index(first).index(second);
+        if matches!(shape, Shape::Boolean) { truth(value, self.true_spellings.iter().copied()) } else { value }
+    }
+
+    /// Whether a row may lack the second key. A missing row fails in every language.
+    fn may_lack_value(&self, mapping: &'a str, [first, second]: &'a [Expr; 2]) -> bool {
+        let rows = self.mappings.get(mapping).map_or(&[][..], |it| it.source.entries());
+        let mut rows =
+            rows.iter().map(|(row, _)| row.as_str()).filter(|row| first.constant().is_none_or(|it| it == *row));
+        let Some(columns) = self.possible_values(second) else { return !self.diagnostics.has_errors() };
+        let columns = BTreeSet::from_iter(columns);
+        !self.diagnostics.has_errors()
+            && rows.any(|row| columns.iter().any(|column| !self.mapping_values.contains_key(&[mapping, row, column])))
+    }
+}
+
+/// Returns the parameter whose value decides the length of a list.
+fn configured_list(list: &Expr) -> Option<&str> {
+    match &list.kind {
+        ExprKind::Parameter(name) => Some(name),
+        ExprKind::Split(_, text) => configured_list(text),
+        _ => None,
+    }
+}
+
+/// Names a key of a mapping in a message.
+fn subject(key: &Expr) -> String {
+    match (&key.kind, key.constant()) {
+        (ExprKind::Parameter(name), _) => format!("the config {}", config_key(name)),
+        (ExprKind::Pseudo(pseudo), _) => pseudo.name().to_owned(),
+        (_, Some(text)) => text.to_owned(),
+        _ => format!("the key at line {}", key.at.line),
     }
 }
 

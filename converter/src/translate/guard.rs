@@ -1,6 +1,6 @@
-//! The import guard of a discovered program: a resource that only `pulumi import` can add to a stack.
+//! The import guard of a discovered or adopted program: a resource that only `pulumi import` can add to a stack.
 //!
-//! Every discovered resource depends on it, so `pulumi up` before the import creates none of them. It is a custom resource,
+//! Every other resource depends on it, so `pulumi up` before the import creates none of them. It is a custom resource,
 //! because the provider rejects the `import` option of one and never reads one from AWS. The provider knows its id, and sends it no event.
 
 use super::program::Translator;

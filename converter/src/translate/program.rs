@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use super::catalog::{self, Target};
 use super::checks::Checks;
 use super::components::{Interface, Interfaces};
-use super::eventual::Eventual;
+use super::eventual::{Arguments, Conditions};
 use super::keys::Keys;
 use super::names::{Names, without_hash};
 use super::numbers::Uses;
@@ -22,8 +22,8 @@ pub(super) struct Translator<'a> {
     pub stack: &'a Stack,
     pub running: Option<&'a RunningStack>,
     pub is_component: bool,
-    /// The parameters of a component that an instance passes an output for.
-    pub eventual: HashMap<&'a str, Eventual>,
+    pub arguments: &'a Arguments<'a>,
+    pub eventual_conditions: Conditions<'a>,
     pub diagnostics: &'a mut Diagnostics,
     /// Limits the size of the program, because a value of a mapping is copied for each use with constant keys.
     pub budget: Budget,
@@ -45,6 +45,7 @@ pub(super) struct Translator<'a> {
     /// Config that the template has no parameter for, with its name in the program.
     pub settings: BTreeMap<Purpose, (String, Setting)>,
     pub keys: Keys,
+    pub project_defaults: Vec<(String, String)>,
     /// The recorded keys that are reserved in `names`, and not yet in use.
     pub reserved_keys: HashSet<&'a str>,
     /// The variables that hold outputs, or resources.
@@ -65,7 +66,7 @@ pub(super) struct Translator<'a> {
     pub own_condition: Option<&'a Condition>,
     /// The number of conditions around the current expression. Under one, a call must not move to a variable.
     pub guards: usize,
-    /// Whether the current expression is part of a condition or deletion policy, which need plain values.
+    /// Whether the current expression is part of a condition's variable or of a resource option, which need plain values.
     pub in_condition: bool,
     /// Set once a resource needs a CloudFormation stack.
     pub wrappers: Option<Wrappers<'a>>,
@@ -81,18 +82,17 @@ pub(super) struct Variable<T> {
 pub(super) fn translate(
     stack: &Stack,
     directory: Option<&str>,
-    eventual: HashMap<&str, Eventual>,
+    arguments: &Arguments,
     options: &Options,
     interfaces: &Interfaces,
     diagnostics: &mut Diagnostics,
 ) -> (String, Interface) {
     // A first pass finds how numbers are used, and the names that variables cannot have.
     let mut ignored = Diagnostics::default();
-    let mut first_pass = Translator::new(stack, options, directory.is_some(), &mut ignored);
-    first_pass.eventual = eventual.clone();
+    let mut first_pass = Translator::new(stack, options, arguments, directory.is_some(), &mut ignored);
     let hidden = shadowing::hidden(&first_pass.declarations(interfaces).0, &first_pass.output_variables);
-    let mut translator = Translator::new(stack, options, directory.is_some(), diagnostics);
-    (translator.eventual, translator.known_uses) = (eventual, first_pass.uses);
+    let mut translator = Translator::new(stack, options, arguments, directory.is_some(), diagnostics);
+    translator.known_uses = first_pass.uses;
     hidden.iter().for_each(|name| _ = translator.names.add(name, "Value"));
     let (declarations, outputs) = translator.declarations(interfaces);
 
@@ -102,17 +102,25 @@ pub(super) fn translate(
     }
     let settings = translator.settings.into_values().collect();
     let directory = directory.unwrap_or_default().to_owned();
-    let interface = Interface { directory, parameters, settings, outputs, keys: translator.keys };
+    let Translator { keys, project_defaults, .. } = translator;
+    let interface = Interface { directory, parameters, settings, outputs, keys, project_defaults };
     (pcl::print(stack.template.description.as_deref(), &declarations), interface)
 }
 
 impl<'a> Translator<'a> {
-    fn new(stack: &'a Stack, options: &'a Options, is_component: bool, diagnostics: &'a mut Diagnostics) -> Self {
+    fn new(
+        stack: &'a Stack,
+        options: &'a Options,
+        arguments: &'a Arguments<'a>,
+        is_component: bool,
+        diagnostics: &'a mut Diagnostics,
+    ) -> Self {
         Self {
             stack,
             running: options.running.as_ref(),
             is_component,
-            eventual: HashMap::new(),
+            arguments,
+            eventual_conditions: Conditions::new(&stack.template, arguments),
             diagnostics,
             budget: Budget::default(),
             names: if is_component { Names::of_component() } else { Names::new() },
@@ -128,6 +136,7 @@ impl<'a> Translator<'a> {
             checks: Checks::default(),
             settings: BTreeMap::new(),
             keys: Keys::default(),
+            project_defaults: Vec::new(),
             reserved_keys: HashSet::new(),
             output_variables: HashSet::new(),
             shared: HashMap::new(),
@@ -293,7 +302,7 @@ impl<'a> Translator<'a> {
         })
     }
 
-    /// Returns a variable at the top of the file for a value that needs only config and cannot fail.
+    /// Returns a variable at the top of the file for a value that needs only config, and that any stack may evaluate.
     pub fn share_constant(&mut self, name: &str, value: Term) -> Term {
         let (variable, declaration) = self.intern(name, value);
         self.constants.extend(declaration);

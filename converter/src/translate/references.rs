@@ -7,7 +7,7 @@ use metadata::view::{Properties, Type};
 use super::catalog::Target;
 use super::program::Translator;
 use super::shape::{Shape, find_property};
-use super::wrappers;
+use super::{checks, wrappers};
 use crate::diagnostic::{Location, error, suggest};
 use crate::pcl::{self, Operator, Term};
 use crate::physical_id::{self, Part};
@@ -72,7 +72,7 @@ impl<'a> Translator<'a> {
 
     /// Looks `attribute` up among the top-level string properties of the resource, which do not include enums.
     pub(super) fn computed_attribute(&mut self, name: &'a str, attribute: &'a Expr) -> Term {
-        let Some((instance, _, Target::Native(native))) = self.instance(name) else {
+        let Some((instance, _, Target::Native(native))) = self.instance(name).filter(has_strings) else {
             return self.placeholder(
                 &attribute.at,
                 format!("the attribute of `{name}` is computed"),
@@ -80,8 +80,13 @@ impl<'a> Translator<'a> {
             );
         };
         let strings = native.properties().iter().filter(|it| matches!(it.ty(), Type::String));
-        let values = strings.map(|it| (it.cfn_name().to_owned(), instance.clone().attribute(it.name()))).collect();
-        Term::Call("lookup", vec![Term::Object(values), self.string(attribute), Term::Null])
+        let values =
+            Vec::from_iter(strings.map(|it| (it.cfn_name().to_owned(), instance.clone().attribute(it.name()))));
+        let (names, key) = (Vec::from_iter(values.iter().map(|(name, _)| name.clone())), self.string(attribute));
+        let is_known = checks::is_one_of(&key, names.iter().map(Term::string));
+        let note = checks::one_of(&format!("the attribute of {name}"), &names);
+        let key = self.checked_key(&format!("{name} attribute"), key, is_known, &note);
+        Term::Call("lookup", vec![Term::Object(values), key, Term::Null])
     }
 
     /// Moves a value of a conditional resource to a variable, unless the current declaration has the same condition.
@@ -95,7 +100,7 @@ impl<'a> Translator<'a> {
             (Some(Condition::Named(theirs)), Some(Condition::Named(own))) if theirs == own => term,
             (Some(condition), _) => {
                 let name = format!("{} {attribute}", variable.name);
-                let value = Term::choice(self.condition(condition), term, Term::string("").into_output());
+                let value = Term::choice(self.plain_condition(condition), term, Term::string("").into_output());
                 self.share(&name, value)
             }
         }
@@ -196,6 +201,10 @@ impl<'a> Translator<'a> {
             },
         }
     }
+}
+
+fn has_strings((_, _, target): &(Term, &Resource, Target)) -> bool {
+    matches!(target, Target::Native(native) if native.properties().iter().any(|it| matches!(it.ty(), Type::String)))
 }
 
 /// Reads an output of a stack that stays in CloudFormation.

@@ -93,7 +93,7 @@ impl<'a> Translator<'a> {
         let message = format!("`{}` is an {}, which Cloud Control does not manage", resource.name, resource.type_name);
         let mut value = self.placeholder(&resource.at, message, &help);
         if let Some(condition) = &resource.condition {
-            value = Term::choice(self.condition(condition), value, Term::Null);
+            value = Term::choice(self.plain_condition(condition), value, Term::Null);
         }
         self.body.push(Declaration { comments: vec![format!("TODO: {help}.")], body: Body::Local(name, value) });
     }
@@ -143,7 +143,7 @@ impl<'a> Translator<'a> {
     }
 
     fn range(&mut self, resource: &'a Resource) -> Option<Term> {
-        let condition = resource.condition.as_ref().map(|condition| self.condition(condition));
+        let condition = resource.condition.as_ref().map(|condition| self.plain_condition(condition));
         let items = resource.for_each.as_ref().map(|list| {
             // By position, removing the first item would move the others to resources that are then deleted.
             self.exact_list(list, &Shape::String).in_branches(&|list| Term::Keyed(Box::new(list)))
@@ -189,7 +189,7 @@ impl<'a> Translator<'a> {
         for group in conditional.values().flat_map(|group| group.chunks(MAX_GROUP)) {
             // TypeScript narrows the type of a variable only after a test of that variable.
             let tests = group.iter().map(|it| Term::Operation(Operator::NotEqual, vec![it.clone(), Term::Null]));
-            let exists = Term::all(tests.collect());
+            let exists = Term::joined_by(Operator::And, tests.collect());
             terms.extend(group.iter().map(|it| Term::choice(exists.clone(), it.clone(), Term::Null)));
         }
         (!terms.is_empty()).then(|| if conditional.is_empty() { Term::List(terms) } else { without_nulls(terms) })

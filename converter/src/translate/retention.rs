@@ -47,20 +47,30 @@ impl<'a> Translator<'a> {
         match (&policy.kind, policy.constant()) {
             (_, Some(text)) => Term::Boolean(text != "Delete"),
             (ExprKind::NoValue, _) => Term::Boolean(false),
+            (ExprKind::If { condition, .. }, _) if self.eventual_conditions.classify(condition).is_some() => {
+                self.retains_unknown(policy)
+            }
             (ExprKind::If { condition, then, otherwise }, _) => match [self.retains(then), self.retains(otherwise)] {
                 [then, otherwise] if then == otherwise => then,
                 [Term::Boolean(true), Term::Boolean(false)] => self.condition(condition),
                 [Term::Boolean(false), Term::Boolean(true)] => self.condition(condition).negated(),
                 [then, otherwise] => Term::choice(self.condition(condition), then, otherwise),
             },
+            _ if self.eventual_conditions.classify_operand(policy).is_some() => self.retains_unknown(policy),
             _ => {
                 self.in_condition = true;
                 let operands = vec![self.string(policy), Term::string("Delete")];
                 self.in_condition = false;
-                self.note_if_eventual("policy", &operands, &policy.at);
                 Term::Operation(Operator::NotEqual, operands)
             }
         }
+    }
+
+    /// A resource option cannot wait for an output.
+    fn retains_unknown(&mut self, policy: &Expr) -> Term {
+        let message = "this policy is not known when the program starts, so the resource is always retained";
+        self.note(&policy.at, message.to_owned(), "when you remove it, delete it in AWS yourself");
+        Term::Boolean(true)
     }
 }
 

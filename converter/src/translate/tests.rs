@@ -3,6 +3,7 @@
 mod bad_input;
 mod checks;
 mod constants;
+mod eventual;
 mod functions;
 mod languages;
 mod resources;

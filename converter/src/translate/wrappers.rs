@@ -115,9 +115,9 @@ impl<'a> Translator<'a> {
     }
 
     fn wrappers(&mut self) -> &mut Wrappers<'a> {
-        let (stack, eventual) = (self.stack, &self.eventual);
+        let (stack, arguments) = (self.stack, self.arguments);
         self.wrappers.get_or_insert_with(|| {
-            let sources = Sources::new(stack, eventual.clone());
+            let sources = Sources::new(stack, arguments);
             let mut mappings = stack.template.mappings.iter();
             let has_secret_mapping = mappings.any(|(_, it)| sources.classify(it) == Some(Eventual::MaybeSecret));
             Wrappers { sources, uses: uses(&stack.template), has_secret_mapping, parameters: None }

@@ -142,11 +142,11 @@ impl<'a> Pulumi<'a> {
         self.command("import", &format!("{resource}{options}"))
     }
 
-    /// Imports the resources of a discovery. The CLI does not pass its own `--stack` to the converter.
-    pub(crate) fn import_discovered(self) -> String {
+    /// Imports the resources that `source` selects. The CLI does not pass its own `--stack` to the converter.
+    pub(crate) fn import_converted(self, source: &str) -> String {
         let stack = self.stack.map_or_else(|| "<STACK>".to_owned(), word);
         format!(
-            "pulumi import --stack {stack} --from cloudformation --generate-code=false -- --config-stack {stack} --discover"
+            "pulumi import --stack {stack} --from cloudformation --generate-code=false -- --config-stack {stack} {source}"
         )
     }
 

@@ -62,7 +62,7 @@ fn adopt(template: &str, out: &mut impl Write) -> Result<()> {
     step(&sandbox, title, &[&CONVERT[..], &["--stack", "shop"]].concat(), out)?;
     sandbox.succeed(&["stack", "init", "dev"])?;
     step(&sandbox, "Import its resources", &[&IMPORT[..], &["--stack", "shop"]].concat(), out)?;
-    ensure!(sandbox.state()?.len() == before.len(), "not every resource was imported");
+    ensure!(super::discover::without_guards(sandbox.state()?).len() == before.len(), "not every resource was imported");
     step(&sandbox, "Let the program take over", &UP, out)?;
     step(&sandbox, "Confirm that nothing is left to do", &["preview", "--expect-no-changes"], out)?;
 

@@ -88,3 +88,57 @@ fn parent_and_component_each_check_their_own_values() {
     let spellings = ["env must be true, false, True, False, TRUE or FALSE", r#"(env == "True")"#];
     assert_has(&project["child-component/main.pp"], &spellings);
 }
+
+#[test]
+fn lookup_that_can_miss_its_last_key_is_checked_before_any_resource_or_in_its_branch() {
+    let rest = format!("Mappings: {{Names: {{Queue: {{dev: a, prod: b}}, Topic: {{dev: c}}}}}}\n{IS_PROD}");
+    let convert = |parameter, value: &str| check(&queue(parameter, &rest, &format!("QueueName: {value}")), &[], &[]);
+    let stop = r#"notImplemented("invalid config: the mapping Names has no value for Queue and the config env")"#;
+
+    let lookup = "!FindInMap [Names, Queue, !Ref Env]";
+    let exists = r#"names["Queue"][env] != null ?"#;
+    assert_has(&convert("{Type: String}", lookup), &[exists, "true :", stop, r#"queueName = names["Queue"][env]"#]);
+    assert_has(
+        &convert("{Type: String}", &format!("!If [IsProd, {lookup}, x]")),
+        &["queueName =", exists, "env :", stop],
+    );
+    assert_has(
+        &convert("{Type: String}", "!FindInMap [Names, !Ref Env, prod]"),
+        &["has no value for the config env and"],
+    );
+
+    for (parameter, complete) in [
+        (STAGES, lookup),
+        ("{Type: String}", "!FindInMap [Names, !Ref Env, dev]"),
+        ("{Type: String}", "!FindInMap [Names, Queue, !Ref Env, {DefaultValue: x}]"),
+    ] {
+        assert!(!convert(parameter, complete).contains("has no value"), "{complete}");
+    }
+}
+
+#[test]
+fn configured_list_must_have_the_selected_item() {
+    let select =
+        |index: u32| queue("{Type: CommaDelimitedList}", "", &format!("QueueName: !Select [{index}, !Ref Env]"));
+    check(&select(2), &["2 < length(env) ? true", "env has too few items", "queueName = env[2]"], &[]);
+    assert!(!check(&select(0), &[], &[]).contains("notImplemented"));
+}
+
+#[test]
+fn computed_attribute_must_exist() {
+    let output = "Outputs: {Value: {Value: !GetAtt [Queue, !Ref Env]}}";
+    check(&queue("{Type: String}", output, ""), &[r#"env == "Arn""#, "the attribute of Queue must be Arn,"], &[]);
+}
+
+#[test]
+fn default_moves_to_the_project_if_an_empty_value_has_a_meaning() {
+    let convert = |parameter, compared: &str| {
+        let template = queue(parameter, &IS_PROD.replace("prod]", &format!("{compared}]")), CHOICE);
+        let mut diagnostics = Diagnostics::default();
+        let (project, _) = finish(&stack("t.yaml", template.as_bytes(), &mut diagnostics), diagnostics);
+        (project["main.pp"].contains("default ="), project["Pulumi.yaml"].contains("  \"env\":\n    value: \"dev\"\n"))
+    };
+    assert_eq!(convert("{Type: String, Default: dev}", "''"), (false, true));
+    assert_eq!(convert("{Type: String, Default: dev}", "prod"), (true, false));
+    assert_eq!(convert("{Type: String, Default: ''}", "''"), (true, false));
+}

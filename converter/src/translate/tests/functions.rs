@@ -195,14 +195,7 @@ Resources:
 }
 
 #[test]
-fn values_that_would_be_wrong_get_a_warning_or_a_conversion() {
+fn dynamic_reference_with_a_computed_end_is_a_placeholder() {
     let reference = "!Join [':', ['{{resolve:ssm:a', !If [IsProd, '1', !Ref 'AWS::NoValue'], '}}']]";
     check_value(reference, &["notImplemented(\"the end of this dynamic reference"]);
-    let template = "
-Parameters: {Stage: {Type: 'AWS::SSM::Parameter::Value<String>'}, Size: {Type: String}}
-Mappings: {Sizes: {small: {Fifo: 'True'}}}
-Conditions: {IsProd: !Equals [!Ref Stage, prod]}
-Resources:
-  Queue: {Type: 'AWS::SQS::Queue', Condition: IsProd, Properties: {FifoQueue: !FindInMap [Sizes, !Ref Size, Fifo]}}";
-    check(template, &[r#"fifoQueue = (sizes[size]["Fifo"] == "True") ||"#], &["not known when the program starts"]);
 }

@@ -232,7 +232,7 @@ Outputs: {QueueUrl: {Value: !Ref Queue}}";
 }
 
 #[test]
-fn component_that_compares_an_output_gets_a_warning_even_if_it_is_secret() {
+fn component_waits_for_an_output_that_it_compares_even_if_it_is_secret() {
     let parent = "
 Parameters: {Password: {Type: String, NoEcho: true, Default: ''}, Plain: {Type: String}}
 Resources:
@@ -264,10 +264,8 @@ Resources:
         let (project, messages) = finish(&root, diagnostics);
 
         let component = &project["logs-component/main.pp"];
-        for warning in ["this condition is not known", "this policy is not known"] {
-            assert_eq!(messages.contains(warning), is_output, "{argument}: {messages}");
-            assert_eq!(component.contains(&format!("TODO: {warning}")), is_output, "{argument}: {component}");
-        }
+        assert_eq!(component.contains("isProd ? 365"), !is_output, "{argument}: {component}");
+        assert_eq!(messages.contains("this policy is not known"), is_output, "{argument}: {messages}");
     }
 }
 

@@ -109,7 +109,7 @@ fn shell_rejects_exactly_the_commands_with_a_placeholder() {
     for (command, has_placeholder) in [
         (pulumi.replace(&urn).unwrap(), false),
         (pulumi.import(&urn, Known("<a>"), &default), false),
-        (pulumi.import_discovered(), false),
+        (pulumi.import_converted("--discover"), false),
         (explicit().request_status(Some("r-1")), false),
         (Pulumi::empty_state(), true),
         (Pulumi::UNKNOWN_STACK.refresh(), true),

@@ -13,6 +13,8 @@ use crate::model::requests::{Code, DiffRequest, Failure};
 use crate::resources::inputs::field;
 
 pub(super) const ID: &str = "import-guard";
+/// The logical name of the guard of an adopted stack.
+const ADOPTION: &str = "importTheStackFirst";
 
 /// The resources that one run must not create.
 #[derive(Default)]
@@ -45,7 +47,11 @@ impl Unimported {
 }
 
 pub(super) fn import_step(urn: &Urn) -> String {
-    format!("run `{}` with the filters of the conversion", Pulumi::for_step(urn).import_discovered())
+    let (source, rest) = match urn.name() {
+        ADOPTION => ("--stack <NAME>", "name of the CloudFormation stack"),
+        _ => ("--discover", "filters of the conversion"),
+    };
+    format!("run `{}` with the {rest}", Pulumi::for_step(urn).import_converted(source))
 }
 
 fn key(urn: &Urn) -> String {

@@ -111,7 +111,7 @@ pub(crate) fn read(request: ReadRequest) -> Result<ReadResult, Failure> {
     let Some(properties) = request.properties.filter(|state| !state.is_empty()) else {
         let message = if request.id == guard::ID {
             let step = guard::import_step(&request.urn);
-            format!("the discovered resources are not imported yet, so this run would create them again; {step}")
+            format!("the program's resources are not imported yet, so this run would create them again; {step}")
         } else {
             "a custom resource cannot be imported, because its protocol has no read event; create it instead".to_owned()
         };

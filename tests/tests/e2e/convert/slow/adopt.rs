@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value as Json, json};
 use tests::harness::cloud::ACCOUNT;
 use tests::harness::sandbox::CliOutput;
+use tests::scenarios::discover::without_guards;
 
 use super::{REGION, Templates, assert_contains, assert_fails};
 
@@ -132,7 +133,7 @@ impl Templates {
 
     /// Returns the id of each resource in the state by name.
     fn imported(&self) -> BTreeMap<String, String> {
-        let state = self.sandbox.state().unwrap();
+        let state = without_guards(self.sandbox.state().unwrap());
         let name = |resource: &Json| resource["urn"].as_str().unwrap().rsplit("::").next().unwrap().to_owned();
         state.iter().map(|resource| (name(resource), resource["id"].as_str().unwrap().to_owned())).collect()
     }
@@ -280,12 +281,42 @@ fn nested_stack_is_imported_as_a_component() {
     assert_contains(&account.convert_stack(), &["sh release/release.sh BUCKET"]);
     assert_contains(&account.read("release/template.json"), &["/pulumi-release/shop/Network/template.json"]);
     assert_contains(&account.read("release/Network/template.json"), &["\"DeletionPolicy\": \"Retain\""]);
+    let refused = account.sandbox.run(&["up", "--yes", "--skip-preview", "--continue-on-error"]).unwrap();
+    assert_contains(&refused.all(), &["importTheStackFirst", "not imported yet", "--config-stack dev --stack <NAME>"]);
+    assert!(!refused.ok && account.cloud.mutations().unwrap().is_empty());
+
     let output = account.import();
     assert!(output.ok, "{}", output.all());
     assert_eq!(account.imported(), ids([("Network-Address", &address), ("Network-Vpc", &vpc), ("Subnet", &subnet)]));
     let state = account.sandbox.state().unwrap();
     assert_eq!(state.iter().filter(|it| it["parent"].as_str().unwrap().ends_with("::Network")).count(), 2);
     account.assert_first_up_changes_nothing();
+}
+
+#[test]
+fn guard_blocks_neither_a_stack_that_was_adopted_without_one_nor_a_new_stack() {
+    let account = Templates::new(&[]);
+    account.place_stack(LOGS, &[("Logs", "AWS::Logs::LogGroup", json!({"LogGroupName": "orders"}))], json!({}));
+    account.convert_stack();
+    let guarded = account.read("Main.yaml");
+    account.write(
+        "Main.yaml",
+        "resources: {Logs: {type: 'aws-native:logs:LogGroup', properties: {logGroupName: orders}}}",
+    );
+    assert!(account.import().ok);
+    assert_eq!(account.sandbox.state().unwrap().len(), 1);
+    account.assert_first_up_changes_nothing();
+
+    account.write("Main.yaml", &guarded);
+    assert!(account.import().ok);
+    account.assert_first_up_changes_nothing();
+
+    account.sandbox.succeed(&["stack", "init", "copy"]).unwrap();
+    account.edit_program("logGroupName: orders", "logGroupName: copy");
+    let flags = ["--yes", "--skip-preview", "--generate-code=false", "--", "--new-stack"];
+    account.sandbox.succeed(&[&["import", "--from", "cloudformation"][..], &flags].concat()).unwrap();
+    account.sandbox.succeed(&["up", "--yes", "--skip-preview"]).unwrap();
+    assert_eq!(account.cloud.resources("AWS::Logs::LogGroup").unwrap().len(), 2);
 }
 
 #[test]

@@ -1,0 +1,43 @@
+//! Declares and imports an [import guard](crate::translate::guard).
+
+use std::collections::HashSet;
+
+use provider::adopted::Adopted;
+use value::Map;
+
+use super::Import;
+use crate::diagnostic::Location;
+use crate::template::{Resource, Template};
+use crate::translate::CUSTOM_RESOURCE;
+use crate::translate::guard::{ID, INPUTS, PROPERTIES, TYPE};
+
+/// The guard of an adoption. The provider chooses its error by this name.
+pub(crate) const NAME: &str = "importTheStackFirst";
+const COMMENT: &str = "Until `pulumi import` has added this guard, it fails `pulumi up`, which would create the resources again. It creates no AWS resource. The first `pulumi up` shows `~protect` for it, and lifts the protection that the import adds.";
+
+/// Makes the resources and components of a root template wait for a guard.
+pub(super) fn add(template: &mut Template) {
+    let Some(at) = template.resources.first().map(|it| it.at.clone()) else { return };
+    let repeated = template.resources.iter().filter(|it| it.for_each.is_some());
+    let repeated: HashSet<_> = repeated.map(|it| it.name.clone()).collect();
+    for resource in &mut template.resources {
+        // PCL cannot add a dependency to the instances of a repeated resource, which wait for the guard themselves.
+        if !resource.depends_on.iter().any(|name| repeated.contains(name)) {
+            resource.depends_on.push(NAME.to_owned());
+        }
+    }
+    template.resources.insert(0, declaration(NAME.to_owned(), at));
+}
+
+pub(crate) fn declaration(name: String, at: Location) -> Resource {
+    Resource { comments: vec![COMMENT.to_owned()], is_guard: true, ..Resource::protected(name, TYPE, at) }
+}
+
+pub(crate) fn import(name: String, data: Map) -> Option<Import> {
+    let mut inputs: Map = INPUTS.iter().map(|(name, value)| ((*name).to_owned(), (*value).into())).collect();
+    inputs.insert(PROPERTIES.to_owned(), Map::new().into());
+    let Adopted { inputs, mut outputs } = Adopted::custom_resource(inputs, ID, data.into(), "")?;
+    // It belongs to no region.
+    outputs.remove("__region");
+    Some(Import { token: CUSTOM_RESOURCE.to_owned(), name, id: Some(ID.to_owned()), parent: None, inputs, outputs })
+}
