@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use crate::ast::{Body, Declaration, DeclarationKind, Name};
+use crate::ast::{Body, Declaration, DeclarationKind, ExprKind, Name, Operator};
 use crate::config::Inputs;
 use crate::diagnostic::{Diagnostic, Diagnostics, Span, error};
 
@@ -127,7 +127,11 @@ impl<'a> Graph<'a> {
         let checks = body.declarations.iter().enumerate().filter(|(_, declaration)| {
             let mut is_check = false;
             if let DeclarationKind::Variable(_) = declaration.kind {
-                declaration.walk(&mut |expr| is_check |= expr.config_error().is_some());
+                declaration.walk(&mut |expr| {
+                    if let ExprKind::Operation(Operator::NotImplemented, note) = &expr.kind {
+                        is_check |= note.iter().any(|note| note.as_config_error().is_some());
+                    }
+                });
             }
             is_check
         });

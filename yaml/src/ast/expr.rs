@@ -205,12 +205,7 @@ impl Part {
 }
 
 impl Expr {
-    /// Returns the note of a `notImplemented` that rejects a value of the config.
-    pub fn config_error(&self) -> Option<&str> {
-        let ExprKind::Operation(Operator::NotImplemented, arguments) = &self.kind else { return None };
-        arguments.first()?.as_config_error()
-    }
-
+    /// Returns the note of a `notImplemented`, if it rejects a value of the config.
     pub fn as_config_error(&self) -> Option<&str> {
         let ExprKind::Literal(note) = &self.kind else { return None };
         note.as_str().filter(|note| note.starts_with(super::INVALID_CONFIG))

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use value::{Map, Value};
 
 use super::Evaluator;
-use super::effects::{Outcome, Route};
+use super::effects::{Failure, Outcome, Route};
 use super::inputs::{Tracking, lower_properties};
 use super::operand::Operand;
 use super::state::ResourceState;
@@ -29,7 +29,10 @@ impl Evaluator<'_> {
 
         let operand = Operand::new(&receiver, method.receiver.span);
         let state = self.state(operand.resource()?, operand.span).await?;
-        let function = self.ctx.packages.method(&*self.receiver_type(&state, operand)?, &method.function)?;
+        // A plugin that fails to load must not select the fallback of a `try`.
+        let function =
+            self.receiver_type(&state, operand).and_then(|ty| self.ctx.packages.method(&ty, &method.function));
+        let function = function.map_err(Failure::Fatal)?;
 
         let mut arguments = self.properties(method.arguments.as_ref(), &function.arguments).await?;
         self.conform_object(&mut arguments, &function.arguments);

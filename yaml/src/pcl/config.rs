@@ -40,6 +40,7 @@ pub(super) fn kind(block: &Block) -> Kind {
         Ty::Boolean => Kind::Boolean,
         Ty::Number => Kind::Number,
         Ty::String => Kind::String,
+        _ if argument(written_type(block), "map").is_some() => Kind::Map,
         _ => Kind::Unknown,
     }
 }

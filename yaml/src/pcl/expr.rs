@@ -77,7 +77,8 @@ impl Translator<'_> {
             let value = self.expr(origin, &expected)?.into_yaml();
             entries.push((key, self.item(origin, value, comments::around(written_key) + &comments::around(origin))));
         }
-        Ok(Term::Other(Yaml::Mapping(entries), Kind::Unknown))
+        let is_computed = entries.iter().any(|(key, _)| key.contains("${"));
+        Ok(Term::Other(Yaml::Mapping(entries), if is_computed { Kind::Unknown } else { Kind::Object }))
     }
 
     fn key(&mut self, key: Term, origin: &Expression) -> Result<String> {

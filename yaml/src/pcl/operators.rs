@@ -118,6 +118,6 @@ pub(super) fn choice(condition: Term, mut then: Term, mut otherwise: Term) -> Te
     if then.kind() == Kind::String || otherwise.kind() == Kind::String {
         (then, otherwise) = (then.convert(&Ty::String), otherwise.convert(&Ty::String));
     }
-    let kind = if then.kind() == otherwise.kind() { then.kind() } else { Kind::Unknown };
+    let kind = if then.kind() == otherwise.kind() && then.kind() != Kind::Object { then.kind() } else { Kind::Unknown };
     Term::call("pulumi:if", Term::list([condition, then, otherwise]), kind)
 }

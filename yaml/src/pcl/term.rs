@@ -9,6 +9,10 @@ pub(super) enum Kind {
     Unknown,
     /// A resource, the result of a provider function, or a part of one. Its type is in a schema.
     Remote,
+    /// An object whose keys the checker knows.
+    Object,
+    /// Config whose keys are data.
+    Map,
     Boolean,
     Number,
     String,

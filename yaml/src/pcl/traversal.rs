@@ -77,7 +77,15 @@ impl Translator<'_> {
             // A missing last attribute is an unset optional property, whereas a missing key is an error.
             let is_optional = operators.is_empty()
                 && matches!(operator.value(), Operator::GetAttr(name) if !matches!(name.as_str(), "id" | "urn"));
-            value = self.step(value, &mut keys, key, is_optional, origin);
+            let is_key =
+                !matches!(operator.value(), Operator::GetAttr(_)) || (keys.is_empty() && value.kind() == Kind::Map);
+            // A reference to a missing key is null, which only a further step, the checker or `try` would notice.
+            let is_noticed = !operators.is_empty() || value.kind() == Kind::Object || self.guarded;
+            if is_key && key.kind() == Kind::String && !is_noticed {
+                keys.push(key);
+            } else {
+                value = self.step(value, &mut keys, key, is_optional, origin);
+            }
         }
         Ok(index(value, keys))
     }
