@@ -218,7 +218,8 @@ fn enum_in_one_arm_of_a_union_is_not_listed_as_the_allowed_values() {
 #[test]
 fn cloudformation_features_are_followed_by_their_equivalent() {
     let all = descriptions();
-    let of_services = all.iter().filter(|(token, _)| !token.contains(":cloudformation:") && !token.contains(":index:"));
+    let of_services =
+        all.iter().filter(|(token, _)| ![":cloudformation:", ":index:", ":get"].iter().any(|it| token.contains(it)));
     let parts: Vec<_> =
         of_services.map(|(token, text)| (token, text.split_once(EQUIVALENT).unwrap_or((text, "")))).collect();
     for (feature, equivalent) in [
