@@ -1,5 +1,6 @@
 //! Converts a set of schemas to the package schema, runtime metadata and a report, without I/O.
 
+mod go_members;
 pub mod inventory;
 pub(crate) mod metadata_json;
 pub mod report;
@@ -405,6 +406,7 @@ impl Run {
         semantics: &Semantics,
         examples: &[written::File],
     ) -> Output {
+        go_members::rename(&mut self.package);
         self.append_doc_sections(examples);
         self.package.language = header::language_block(&self.namespaces);
         self.resources.sort_unstable_by(|a, b| a.token.cmp(&b.token));

@@ -29,7 +29,10 @@ pub fn classic_hint(written: &str, tokens: &[&str]) -> Option<String> {
 pub fn classic_note(token: &str) -> Option<String> {
     let short = token.strip_prefix("aws-native:")?;
     let row = rows().find(|row| row.name == short)?;
-    Some(format!("The `aws` package has this name too; its equivalent: {}", row.answer()))
+    Some(match row.equivalents {
+        "none" => format!("The `aws` type of this name is a different resource. {}", row.note),
+        _ => format!("The `aws` package has this name too; its equivalent: {}", row.answer()),
+    })
 }
 
 /// A name as written, with its parts folded.

@@ -192,3 +192,19 @@ fn definition_that_contains_itself_through_collections_is_untyped() {
     }
     check("Data", to("Json"), json!({"Json": map}), "{any}", &[]);
 }
+
+#[test]
+fn member_is_renamed_only_if_go_has_a_wrapper_of_its_name() {
+    let kinds = json!({"type": "string", "enum": ["PTR", "ARRAY", "MAP"]});
+    let properties = json!({"One": kinds, "Many": {"type": "array", "items": kinds}, "Status": kinds});
+    let mut schema = common::cage(properties, json!({}));
+    schema["readOnlyProperties"] = json!(["/properties/Status"]);
+    let output = common::run([schema]);
+    for (name, expected) in
+        [("CageOne", "PtrType Array Map"), ("CageManyItem", "PtrType ArrayType Map"), ("CageStatus", "Ptr Array Map")]
+    {
+        let definition = json!(output.package.types[&*format!("aws-native:zoo:{name}")]);
+        let members = definition["enum"].as_array().unwrap().iter().map(|member| member["name"].as_str().unwrap());
+        assert_eq!(Vec::from_iter(members).join(" "), expected);
+    }
+}

@@ -64,7 +64,7 @@ fn docs_do_not_give_a_property_the_description_of_its_sibling() {
     }
     // These share their type with `awsAccountId`.
     let filters = &package["types"]["aws-native:inspectorv2:FilterCriteria"]["properties"];
-    assert!(description(&filters["lambdaFunctionName"]).starts_with("The name of the lambda function."));
+    assert!(description(&filters["lambdaFunctionName"]).starts_with("The lambda function name."));
 }
 
 #[test]

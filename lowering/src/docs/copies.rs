@@ -9,6 +9,12 @@ use cfn::schema::NodeMap;
 /// A shorter description in a schema only repeats the name, as "Billing Group ARN" does.
 const MIN_WORDS: usize = 4;
 
+/// Whether a schema's description says more than the name, as "Definition of AWS::Zoo::Cage" does not.
+pub(super) fn is_informative(text: &str) -> bool {
+    let words = text.split_whitespace().count();
+    words >= MIN_WORDS && !(text.contains("AWS::") && words < 2 * MIN_WORDS)
+}
+
 /// Returns the documentation by property, except where it is a sibling's too and the schema tells them apart.
 pub(super) fn without_copies<'d>(
     properties: &NodeMap,
@@ -22,7 +28,7 @@ pub(super) fn without_copies<'d>(
         let mut siblings = documented.iter().filter(|(other, ..)| *other != name);
         siblings.clone().any(|(_, other, _)| *other == text)
             && siblings.all(|(.., other)| *other != own)
-            && own.split_whitespace().count() >= MIN_WORDS
+            && is_informative(own)
             // Further sentences have details that the schema lacks.
             && !text.contains(". ")
     };

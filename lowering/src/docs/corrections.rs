@@ -66,17 +66,48 @@ pub(super) fn property(cfn_type: &str, name: &str) -> Option<&'static str> {
     PROPERTIES.iter().chain(MISCOPIED).find(|row| (row.0, row.1) == (cfn_type, name)).map(|row| row.2)
 }
 
-/// The documentation package writes "AWS  key" for "AWS KMS key". In a schema, two spaces may be a typo.
-pub(super) fn restore_kms(text: &str) -> Cow<'_, str> {
-    match text.contains("AWS  ") {
-        true => text.replace("AWS  ", "AWS KMS ").into(),
-        false => text.into(),
-    }
+/// The names of XML entities that stand for a product only in one service. Columns: service, entity, product.
+const ENTITIES: &[(&str, &str, &str)] = &[
+    ("AWS::IoTAnalytics", "ITA", "IoT Analytics"),
+    ("AWS::Lambda", "LAM", "Lambda"),
+    ("AWS::RefactorSpaces", "ABP", "API Gateway"),
+];
+
+/// The product that the documentation package drops after these words. In a schema, two spaces may be a typo.
+const GAPS: &[(&str, &str)] =
+    &[("AWS  ", "AWS KMS "), ("Amazon  ", "Amazon SNS "), ("End User Messaging  ", "End User Messaging SMS ")];
+
+pub(super) fn fill_gaps(text: &str) -> Cow<'_, str> {
+    replace_all(text, GAPS)
+}
+
+/// Whether the first paragraph lacks a word, as in "the  instance".
+pub(super) fn has_gap(text: &str) -> bool {
+    let paragraph = text.split("\n\n").next().unwrap_or_default();
+    paragraph.match_indices("  ").filter_map(|(at, _)| paragraph.split_at_checked(at)).any(|(before, after)| {
+        before.ends_with(char::is_alphabetic) && after.chars().nth(2).is_some_and(char::is_alphabetic)
+    })
+}
+
+pub(super) fn entities<'t>(service: &str, text: &'t str) -> Cow<'t, str> {
+    let Some((_, entity, product)) = ENTITIES.iter().find(|row| row.0 == service && text.contains(row.1)) else {
+        return text.into();
+    };
+    let is_separator = |it: char| !it.is_alphanumeric() && it != '_';
+    let words =
+        text.split_inclusive(is_separator).flat_map(|word| match word.trim_end_matches(is_separator) == *entity {
+            true => [*product, word.trim_start_matches(entity)],
+            false => [word, ""],
+        });
+    words.collect::<String>().into()
 }
 
 pub(super) fn phrases(text: &str) -> Cow<'_, str> {
-    let rows = PHRASES.iter().filter(|(part, _)| text.contains(part)).flat_map(|(_, rows)| *rows);
-    rows.fold(Cow::Borrowed(text), |text, (wrong, right)| match text.contains(wrong) {
+    replace_all(text, PHRASES.iter().filter(|(part, _)| text.contains(part)).flat_map(|(_, rows)| *rows))
+}
+
+fn replace_all<'t, 'r>(text: &'t str, rows: impl IntoIterator<Item = &'r (&'r str, &'r str)>) -> Cow<'t, str> {
+    rows.into_iter().fold(Cow::Borrowed(text), |text, (wrong, right)| match text.contains(wrong) {
         true => text.replace(wrong, right).into(),
         false => text,
     })

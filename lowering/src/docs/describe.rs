@@ -14,7 +14,7 @@ use cfn::schema::AdditionalProperties;
 use cfn::{Node, ResourceSchema};
 use heck::ToSnakeCase;
 
-use super::copies::without_copies;
+use super::copies::{is_informative, without_copies};
 use super::source::{Docs, TypeDocs};
 use super::{corrections, markdown};
 
@@ -54,7 +54,7 @@ const COMMON: &[(&str, &str, &str)] = &[
 const SUFFIXES: &[(&str, &str, &str)] = &[
     ("Arn", "The Amazon Resource Name (ARN) of the ", "."),
     ("Id", "The ID of the ", "."),
-    ("Name", "The name of the ", "."),
+    ("Name", "The ", " name."),
     ("Configuration", "The ", " configuration."),
     ("Config", "The ", " configuration."),
     ("Settings", "The ", " settings."),
@@ -104,11 +104,12 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
         service: service(schema).to_owned(),
     };
     let docs = all_docs.of(schema.type_name.as_str());
-    schema.description = best(docs.and_then(TypeDocs::resource), schema.description.take());
+    schema.description = elsewhere.best(docs.and_then(TypeDocs::resource), schema.description.take());
 
     let mut describer = Describer { docs, elsewhere, of_definitions: BTreeMap::new(), of_references: BTreeMap::new() };
     for (name, node) in schema.definitions.iter_mut() {
-        node.description = best(docs.and_then(|docs| docs.definition(name)), node.description.take());
+        node.description =
+            describer.elsewhere.best(docs.and_then(|docs| docs.definition(name)), node.description.take());
         if let Some(text) = &node.description {
             describer.of_definitions.insert(name.to_owned(), text.clone());
         }
@@ -142,20 +143,6 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
     }
 }
 
-/// Returns the first non-empty description, cleaned.
-fn best(source: Option<&str>, own: Option<String>) -> Option<String> {
-    let source = source.map(clean_documentation).filter(|text| !text.is_empty());
-    source.or_else(|| own.map(|own| clean(&own)).filter(|text| !text.is_empty()))
-}
-
-fn clean(text: &str) -> String {
-    markdown::clean(&corrections::phrases(text))
-}
-
-fn clean_documentation(text: &str) -> String {
-    clean(&corrections::restore_kms(text))
-}
-
 /// Descriptions from the service's other types.
 struct ServiceDocs<'d> {
     docs: &'d Docs,
@@ -165,10 +152,29 @@ struct ServiceDocs<'d> {
 }
 
 impl ServiceDocs<'_> {
+    /// Returns the first non-empty description, cleaned. One that lacks a word yields to an informative one.
+    fn best(&self, source: Option<&str>, own: Option<String>) -> Option<String> {
+        let source = source.map(|text| self.clean_documentation(text)).filter(|text| !text.is_empty());
+        if source.as_deref().is_some_and(|text| !corrections::has_gap(text)) {
+            return source;
+        }
+        let own = own.map(|own| self.clean(&own)).filter(|text| !text.is_empty());
+        own.filter(|text| source.is_none() || (is_informative(text) && !corrections::has_gap(text))).or(source)
+    }
+
+    fn clean(&self, text: &str) -> String {
+        markdown::clean(&corrections::entities(&self.service, &corrections::phrases(text)))
+    }
+
+    fn clean_documentation(&self, text: &str) -> String {
+        self.clean(&corrections::fill_gaps(text))
+    }
+
     fn text(&self, definition: &str, member: &str) -> Option<String> {
         let key = || (format!("{}.{definition}", self.service), member.to_owned());
         let found = self.docs.elsewhere(&self.cfn_type, definition, member);
-        found.map(clean_documentation).or_else(|| self.siblings.descriptions.get(&key()).map(|text| clean(text)))
+        let sibling = || self.siblings.descriptions.get(&key()).map(|text| self.clean(text));
+        found.map(|text| self.clean_documentation(text)).or_else(sibling)
     }
 }
 
@@ -185,7 +191,7 @@ impl Describer<'_> {
     /// Describes a property and its children.
     fn property(&mut self, owner: &str, name: &str, source: Option<&str>, node: &mut Node) {
         let target = target(node).map(str::to_owned);
-        node.description = best(source, node.description.take()).or_else(|| {
+        node.description = self.elsewhere.best(source, node.description.take()).or_else(|| {
             let referred = target.as_ref().and_then(|target| self.of_definitions.get(target)).cloned();
             let common = || COMMON.iter().find(|(of, member, _)| (*of == owner || *of == "*") && *member == name);
             let shared = || (!owner.is_empty()).then(|| self.elsewhere.text(owner, name)).flatten();
@@ -220,7 +226,7 @@ impl Describer<'_> {
 
     fn part(&mut self, owner: &str, node: &mut Node) {
         if let Some(text) = node.description.take() {
-            node.description = Some(clean(&text)).filter(|text| !text.is_empty());
+            node.description = Some(self.elsewhere.clean(&text)).filter(|text| !text.is_empty());
         }
         self.children(owner, node);
     }
@@ -331,9 +337,27 @@ mod tests {
     }
 
     #[test]
+    fn missing_product_name_is_restored_or_the_schema_wins() {
+        let (docs, siblings) = (Docs::default(), Siblings::default());
+        let best = |service: &str, source, own: &str| {
+            let docs =
+                ServiceDocs { docs: &docs, siblings: &siblings, cfn_type: String::new(), service: service.into() };
+            docs.best(Some(source), Some(own.to_owned())).unwrap()
+        };
+        let own = "The ARN of the SSO instance.";
+        assert_eq!(best("", "The  instance.", own), own);
+        assert_eq!(best("", "An  channel.", "Resource Type definition for AWS::IVS::Channel"), "An  channel.");
+        assert_eq!(best("", "An Amazon  topic.", own), "An Amazon SNS topic.");
+        assert_eq!(best("", "One.  Two.", own), "One.  Two.");
+        assert_eq!(best("AWS::Lambda", "A LAM resource, LAM_X, LAMBDA", own), "A Lambda resource, LAM_X, LAMBDA");
+        assert_eq!(best("AWS::IoTWireless", "Keys for ABP v1.", own), "Keys for ABP v1.");
+    }
+
+    #[test]
     fn derives_description_from_suffix() {
         assert_eq!(by_name("DataSetArn").as_deref(), Some("The Amazon Resource Name (ARN) of the data set."));
         assert_eq!(by_name("LogConfig").as_deref(), Some("The log configuration."));
+        assert_eq!(by_name("DisplayName").as_deref(), Some("The display name."));
         assert_eq!(by_name("Name"), None);
         assert_eq!(by_name("Size"), None);
     }

@@ -13,6 +13,7 @@
 //!
 //! In the second case, an invisible U+2060 follows the backslash. Other escapes stay, so that patterns can be copied.
 
+mod emphasis;
 mod html;
 mod inline;
 mod lines;
@@ -165,6 +166,7 @@ mod tests {
         check("Use `A` , `B` , or `C` .", "Use `A`, `B`, or `C`.");
         check("the *Guide* . More", "the *Guide*. More");
         check("a ( `b` ) c", "a (`b`) c");
+        check("a (`b` ), or (`c` ).", "a (`b`), or (`c`).");
         check("Use ``aws:`` or `` x ``.", "Use `aws:` or `x`.");
         check("the `[Ref](https://a.b/c)` function", "the [`Ref`](https://a.b/c) function");
         check("your AWS account .", "your AWS account.");
@@ -190,6 +192,36 @@ mod tests {
         check("see [A](./a.html) and [B](#b)", "see A and B");
         check("`[a](b)?`", "`[a](b)?`");
         check("[A](https://docs.aws.amazon.com//RDS/a.html)", "[A](https://docs.aws.amazon.com/RDS/a.html)");
+    }
+
+    #[test]
+    fn link_to_another_site_loses_the_prefix_of_aws() {
+        for target in
+            ["https://docs.aws.amazon.com/http://a.b/c", "https://docs.aws.amazon.com/ http://a.b/c ", "/http://a.b/c"]
+        {
+            check(&format!("[A]({target})"), "[A](http://a.b/c)");
+        }
+        let query = "[A](https://docs.aws.amazon.com/go?to=https://a.b/c)";
+        check(query, query);
+        check("see [](https://a.b/c).", "see [https://a.b/c](https://a.b/c).");
+    }
+
+    #[test]
+    fn code_loses_emphasis_but_not_wildcards() {
+        check("`arn: *partition* :s3::: *bucket name* / *key*`", "`arn:partition:s3:::bucket name/key`");
+        check("`*base* -- *zone* --x-s3`", "`base--zone--x-s3`");
+        check("`openssl crl -in *path* -noout`", "`openssl crl -in path -noout`");
+        check("`id = *value*`", "`id = value`");
+        check("`region: *id* :map/Example*`", "`region:id:map/Example*`");
+        for wildcards in ["`*prod*`", "`cron(0 * * * ? *)`", "`*.html *.css`", "`a *b *c`", "`s3:*Object* x`"] {
+            check(wildcards, wildcards);
+        }
+    }
+
+    #[test]
+    fn note_within_a_line_starts_a_paragraph() {
+        check("> One. > Two. > - Three", "> One.\n\n> Two.\n\n> - Three");
+        check("PENDING > ACTIVE, and `a. > b`", "PENDING > ACTIVE, and `a. > b`");
     }
 
     #[test]

@@ -14,6 +14,7 @@
 //! | Captures another resource at its creation | `captures` in `writes.yaml`, and type names that end in `Snapshot` or `Backup` |
 //! | What a delete leaves behind | `deletes` in `writes.yaml`; without a row, a delete handler's permission to create a snapshot |
 //! | Upload with `BucketObject` | Top-level inputs with a bucket and a key, except destinations |
+//! | The shapes of an untyped value | A union with a list, which [is published as any value](crate::package::list_unions) |
 //! | Shared list | `shared-lists.yaml` |
 //! | Holds data, and the data class | `existence.yaml` |
 //! | **In Pulumi:** the equivalent of a CloudFormation feature | `lowering/data/cloudformation-features.yaml` |
@@ -32,6 +33,7 @@ mod features;
 mod nested;
 mod scope;
 mod tables;
+mod unions;
 mod uploads;
 
 use std::collections::BTreeMap;
@@ -46,8 +48,9 @@ use scope::{Note, Scope};
 /// An input's description names at most this many nested paths per note.
 const MAX_PATHS: usize = 12;
 
-/// Annotates `resources` in `package`, with their getters and nested types.
+/// Annotates `resources` in `package`, with their nested types.
 pub(crate) fn append(package: &mut Package, resources: &[model::Resource], kind: PackageKind) {
+    unions::append(package);
     let facts: Vec<_> = resources.iter().map(|resource| Facts::of(resource, kind)).collect();
     let mut types = std::mem::take(&mut package.types);
     std::thread::scope(|scope| {
@@ -75,10 +78,6 @@ fn append_to_resources(package: &mut Package, resources: &[model::Resource], fac
         add_equivalents(&resource.token, &mut spec.description, [&mut spec.inputs, &mut spec.properties]);
         add_equivalents(&resource.token, &mut import, []);
         examples.iter().chain(&import).for_each(|section| push_paragraph(&mut spec.description, section));
-        if let Some(getter) = resource.getter.as_ref().and_then(|getter| package.functions.get_mut(&getter.token)) {
-            let objects = getter.inputs.iter_mut().chain([&mut getter.outputs]);
-            add_equivalents(&resource.token, &mut getter.description, objects.map(|object| &mut object.properties));
-        }
     }
 }
 

@@ -1,8 +1,9 @@
 //! Builds a resource's getter function.
 
+use crate::docs::describe::first_sentence;
 use crate::lower::create_only::unmark_inline;
 use crate::lower::model::{Listed, Registered, TopLevel, find};
-use crate::package::{FunctionObject, FunctionSpec, ResourceSpec, Token};
+use crate::package::{FunctionObject, FunctionSpec, PropertySpec, ResourceSpec, Token, deprecation};
 use cfn::ResourceSchema;
 use cfn::naming::to_sdk;
 use std::collections::BTreeMap;
@@ -50,7 +51,9 @@ pub(crate) fn assemble(
         unmark_inline(&property.spec.ty, types);
         let name = to_sdk(property.cfn_name);
         inputs.required.push(name.clone());
-        inputs.properties.insert(name, property.spec.clone());
+        // Further sentences are about generated names and replacements, but an argument only selects.
+        let description = property.spec.description.as_deref().map(|text| first_sentence(text).as_ref().into());
+        inputs.properties.insert(name, PropertySpec { description, ..property.spec.clone() });
     }
 
     let mut outputs = FunctionObject::default();
@@ -67,5 +70,8 @@ pub(crate) fn assemble(
         return Err(NoGetter::NothingToReturn);
     }
 
-    Ok(FunctionSpec { description: resource.description.clone(), inputs: Some(inputs), outputs })
+    let summary = format!("Returns the properties of an existing `{}`.", schema.type_name);
+    let notice = resource.description.as_deref().and_then(deprecation::notice);
+    let description = Vec::from_iter(notice.into_iter().chain([summary.as_str()])).join("\n\n");
+    Ok(FunctionSpec { description: Some(description.into()), inputs: Some(inputs), outputs })
 }

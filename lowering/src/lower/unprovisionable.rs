@@ -52,8 +52,9 @@ mod tests {
         let output = generate(Input::new(vec![Source::from_document("schema.json", schema)]));
         let (resource, package) = (&output.resources[0], serde_json::to_value(&output.package).unwrap());
         let (module, name) = resource.token.rsplit_once(':').unwrap();
-        [&package["resources"][&resource.token], &package["functions"][format!("{module}:get{name}")]].map(|item| {
-            assert!(item["description"].as_str().unwrap().contains("A policy."), "{item}");
+        let getter = &package["functions"][format!("{module}:get{name}")];
+        [(&package["resources"][&resource.token], "A policy."), (getter, "of an existing")].map(|(item, text)| {
+            assert!(item["description"].as_str().unwrap().contains(text), "{item}");
             item["deprecationMessage"].as_str().map(str::to_owned)
         })
     }

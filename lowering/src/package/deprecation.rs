@@ -17,15 +17,20 @@ pub(crate) const READ_ONLY_INPUT: &str = "This property is now read-only; AWS ma
 /// Remark on an input that stays optional although the schemas now require it. It does not deprecate the input.
 pub(crate) const NOW_REQUIRED: &str = "AWS now requires this property.";
 
+/// Returns the notice with which a description starts.
+pub(crate) fn notice(description: &str) -> Option<&str> {
+    let notices = [RETIRED_RESOURCE, RETIRED_PROPERTY, READ_ONLY_INPUT];
+    let notice = notices.into_iter().find(|notice| description.starts_with(notice));
+    notice.or(description.lines().next().filter(|line| line.starts_with(NOT_PROVISIONABLE)))
+}
+
 /// Writes the `deprecationMessage` and `description` entries of a package schema item.
 pub(super) fn serialize_description<M: serde::ser::SerializeMap>(
     map: &mut M,
     description: Option<&str>,
 ) -> Result<(), M::Error> {
     let Some(description) = description else { return Ok(()) };
-    let notices = [RETIRED_RESOURCE, RETIRED_PROPERTY, READ_ONLY_INPUT];
-    let notice = notices.into_iter().find(|notice| description.starts_with(notice));
-    if let Some(notice) = notice.or(description.lines().next().filter(|line| line.starts_with(NOT_PROVISIONABLE))) {
+    if let Some(notice) = notice(description) {
         map.serialize_entry("deprecationMessage", notice)?;
     }
     map.serialize_entry("description", description)

@@ -26,7 +26,7 @@ const HOLDER: &str = "UntypedUnionArms";
 
 impl TypeSpec {
     /// Whether this is a union that SDKs see as an untyped value.
-    pub(super) fn is_list_union(&self) -> bool {
+    pub(crate) fn is_list_union(&self) -> bool {
         matches!(self, TypeSpec::Union(_)) && self.admits_list()
     }
 

@@ -4,6 +4,8 @@ use std::borrow::Cow;
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Range;
 
+use super::emphasis;
+
 /// Base URL of relative links.
 const SITE: &str = "https://docs.aws.amazon.com";
 
@@ -117,6 +119,9 @@ fn code(span: &str) -> Cow<'_, str> {
         return Cow::Borrowed(span);
     }
     let inside = inside.trim();
+    if let Some(plain) = emphasis::removed(inside) {
+        return Cow::Owned(format!("`{plain}`"));
+    }
     if let Some((label, target)) = inside.strip_prefix('[').and_then(|link| link.strip_suffix(')')?.split_once("](")) {
         let is_link = target.starts_with("https://") && !target.contains(['(', ' ']) && !label.contains([']', '[']);
         if is_link && !label.is_empty() {
@@ -144,12 +149,9 @@ fn links(text: &str) -> Cow<'_, str> {
         let Some((target, following)) = after.split_once(')') else { break };
         out.push(before);
         rest = following;
-        let is_absolute = ["https://", "http://", "mailto:"].iter().any(|scheme| target.starts_with(scheme));
-        if is_absolute {
-            let target = target.replace("docs.aws.amazon.com//", "docs.aws.amazon.com/");
-            out.push(&format!("]({target})"));
-        } else if target.starts_with('/') {
-            out.push(&format!("]({SITE}/{})", target.trim_start_matches('/')));
+        if let Some(target) = absolute(target) {
+            let label = if before.ends_with('[') { target.as_str() } else { "" };
+            out.push(&format!("{label}]({target})"));
         } else if !out.drop_bracket() {
             // The label started before a code span.
             out.push(&format!("]({SITE})"));
@@ -157,6 +159,18 @@ fn links(text: &str) -> Cow<'_, str> {
     }
     out.push(rest);
     Cow::Owned(out.text())
+}
+
+/// AWS's tools put their own site before every target, even one with a scheme.
+fn absolute(target: &str) -> Option<String> {
+    let has_scheme = |target: &&str| ["https://", "http://", "mailto:"].iter().any(|scheme| target.starts_with(scheme));
+    let target = target.trim();
+    match target.strip_prefix(SITE).unwrap_or(target).strip_prefix('/').map(|path| path.trim_start_matches(['/', ' ']))
+    {
+        Some(other_site) if has_scheme(&other_site) && !other_site.starts_with(SITE) => Some(other_site.to_owned()),
+        Some(path) => Some(format!("{SITE}/{}", path.strip_prefix(SITE).map_or(path, |it| it.trim_start_matches('/')))),
+        None => Some(target).filter(has_scheme).map(str::to_owned),
+    }
 }
 
 /// An output buffer that can retract the last opening bracket.
@@ -197,7 +211,9 @@ fn prose(text: &str, out: &mut String) {
     while let Some(character) = characters.next() {
         match character {
             '.' | ',' | ';' | ':' | ')' => {
-                let ends_word = characters.peek().is_none_or(|next| next.is_whitespace() || *next == ')');
+                let ends_word = characters.peek().is_none_or(|next| {
+                    next.is_whitespace() || *next == ')' || (character == ')' && ".,;:".contains(*next))
+                });
                 let mut before = out.chars().rev();
                 let is_spaced = before.next() == Some(' ');
                 let follows_markup = matches!(before.next(), Some('`' | ')' | '*')) && ends_word;
@@ -205,6 +221,11 @@ fn prose(text: &str, out: &mut String) {
                     out.pop();
                 }
                 out.push(character);
+            }
+            // The documentation package joins consecutive notes without a line break.
+            '>' if characters.peek() == Some(&' ') && [". ", ".* "].iter().any(|end| out.ends_with(end)) => {
+                out.pop();
+                out.push_str("\n\n>");
             }
             '/' if out.ends_with('*') => out.push_str("&#47;"),
             '"' if out.ends_with("\"\"") => {

@@ -8,7 +8,7 @@ type Members<'t> = &'t [(&'t str, TypeSpec, &'t str)];
 
 pub(super) fn all() -> BTreeMap<String, FunctionSpec> {
     let strings = || TypeSpec::array(TypeSpec::String);
-    let name = || ("name", TypeSpec::String, "");
+    let name = || ("name", TypeSpec::String, "The name or ARN of the parameter.");
     [
         function(
             "getAccountId",
@@ -73,7 +73,7 @@ pub(super) fn all() -> BTreeMap<String, FunctionSpec> {
         function(
             "importValue",
             "Returns a value that a CloudFormation stack in the provider's region exports.",
-            Some((&[name()], &["name"])),
+            Some((&[("name", TypeSpec::String, "The name of the export.")], &["name"])),
             &[("value", TypeSpec::Any, "")],
             &[],
         ),
