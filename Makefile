@@ -60,6 +60,9 @@ STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 INPUT_FLAGS = $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)")
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(INPUT_FLAGS) $(if $(STRICT),--strict)
 GENERATOR_PROFILE = $(patsubst %-generate,%,$(filter %-generate,$@))
+GENERATOR = $(TARGET)/$(or $(GENERATOR_PROFILE),debug)/pulumi-gen-aws-native
+# CI jobs often have the name of a stack in the environment variable STACK.
+STACK_FILE = $(if $(filter command,$(origin STACK)),$(STACK))
 # The targets that `make help` lists.
 EVERYDAY := help help-all demo provider build install schema sdk reference live check check-provider test test-slow lint generate accept
 
@@ -191,12 +194,14 @@ lint: generate ## Check formatting and run the linters
 	exit $$failed
 
 .PHONY: generate release-generate provider-generate
-generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [SOURCE=aws|PATH] [ADD=PATH] [REGIONS=a,b] [STRICT=1]
+generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [STACK=FILE] [SOURCE=aws|PATH] [ADD=PATH] [REGIONS=a,b] [STRICT=1]
 # The prefix names a Cargo profile, so that the generator shares its dependencies with the programs that are built next.
 generate release-generate provider-generate:
 	@$(CARGO) fetch --quiet --target host-tuple
 	@$(if $(GENERATOR_PROFILE),$(CARGO) build $(QUIET) $(SHIPPED) --profile $(GENERATOR_PROFILE),$(BUILD)) --bin pulumi-gen-aws-native
-	@$(TARGET)/$(or $(GENERATOR_PROFILE),debug)/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
+	@$(GENERATOR) generate $(GENERATE_FLAGS)
+	@python3 -B scripts/service_names/refresh.py "$(MAKE)"
+	@$(if $(STACK_FILE),$(GENERATOR) report $(INPUT_FLAGS) --stack "$(STACK_FILE)")
 
 .PHONY: accept
 accept: ## Make the current API the baseline for the change report and the name lock

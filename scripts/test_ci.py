@@ -13,7 +13,7 @@ class Stages(InFolder):
         super().setUp()
         for name in ("run", "steps.sh", "turns", "turns.tsv", "recordings.sha256"):
             self.write(f".ci/{name}", (SCRIPTS.parent / ".ci" / name).read_text())
-        for tool in ("cargo", "sha256sum", "shellcheck", "javac", "mvn", "initdb"):
+        for tool in ("cargo", "sha256sum", "chromium", "shellcheck", "javac", "mvn", "initdb"):
             self.write(f"path/{tool}", "#!/bin/sh\n")
         for program in ("target/debug/matrix", "scripts/go.sh", "scripts/tools.sh"):
             self.write(program, "#!/bin/sh\n")

@@ -47,7 +47,7 @@ jobs:
           head -c 1000000 "$RUNNER_TEMP/aws.md" >> "$GITHUB_STEP_SUMMARY"
           { printf '\n\n'; head -c 15000 "$RUNNER_TEMP/aws.md"; } >> "$RUNNER_TEMP/changes.md"
           make accept
-          make service-names credentials
+          make service-names
           echo changed=true >> "$GITHUB_OUTPUT"
       - name: Allow the user namespaces of `make check-sst`, `make check-static` and `make check-platforms`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0

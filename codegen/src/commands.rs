@@ -29,6 +29,7 @@ mod schemas;
 mod selection;
 mod show;
 mod skips;
+mod stack_export;
 mod stamp;
 mod suggest;
 mod summary;
@@ -111,7 +112,10 @@ enum Command {
         against: Option<PathBuf>,
         #[command(flatten)]
         input: InputArgs,
-        /// Print JSON instead of Markdown
+        /// List only what affects the stack that `pulumi stack export` has written to this file
+        #[arg(long, value_name = "FILE")]
+        stack: Option<PathBuf>,
+        /// Print JSON instead of text
         #[arg(long)]
         json: bool,
         /// Write to this file instead
@@ -264,9 +268,9 @@ impl Cli {
             Command::Export { what, services, input, output } => {
                 export::export(&workspace, &console, &input, what, &services, output.as_deref())
             }
-            Command::Report { against, input, json, output, fail_on, except } => {
-                let (against, output) = (against.as_deref(), output.as_deref());
-                let options = changes::Options { against, json, output, fail_on: &fail_on, except: except.as_deref() };
+            Command::Report { against, input, stack, json, output, fail_on, except } => {
+                let [against, stack, output, except] = [&against, &stack, &output, &except].map(Option::as_deref);
+                let options = changes::Options { against, stack, json, output, fail_on: &fail_on, except };
                 return changes::report(&workspace, &console, &input, &options);
             }
             Command::Compare { options } => compare::compare(&workspace, &console, options),

@@ -140,6 +140,11 @@ import-round-trip: pulumi generate $(GRPC_PYTHON) ## Import resources, then depl
 	@scripts/converter/run.sh ../compat/import_round_trip.py $(TARGET)/debug "$(FACTS)" --work $(TARGET)/import-round-trip \
 		$(if $(PARTS),--parts "$(PARTS)") $(if $(SAMPLE),--sample $(SAMPLE)) --only='$(value ONLY)' $(if $(PROVIDER),--provider "$(PROVIDER)")
 
+.PHONY: check-refresh
+check-refresh: tools generate ## Follow the manual from a schema refresh to a deployed resource of a new type
+	@$(BUILD) --bins
+	@scripts/check-refresh.sh $(TARGET)
+
 .PHONY: check-converter
 check-converter: pulumi generate $(GRPC_PYTHON) ## Convert, deploy and compile public templates: FACTS=DIR [PERCENT=100] [SEED=N] [ONLY=REGEX] [STEPS=bind,...] [RESUME=1]
 	@$(REQUIRE_FACTS)

@@ -58,6 +58,12 @@ class Decision(NamedTuple):
     map_key: Row | None  # No schema names the keys of a map, so the line is the row.
 
 
+def origin() -> str:
+    """Returns the line of the table that names the pinned schemas."""
+    lock = json.loads((ROOT / "cf-schemas/lock.json").read_bytes())
+    return f"# Schemas: {lock['package']} {lock['version']}"
+
+
 def read_review() -> list[Decision]:
     decisions = []
     for number, line in enumerate(REVIEW.read_text(encoding="utf-8-sig").splitlines(), 1):
@@ -186,7 +192,7 @@ def main() -> None:
     models, review = Models(arguments.models), read_review()
     used: set[int] = set()
     table = sorted({row for file in files for row in rows(json.loads(file.read_bytes()), models, review, used)})
-    content = HEADER + "".join("\t".join(row) + "\n" for row in table)
+    content = f"{HEADER}{origin()}\n" + "".join("\t".join(row) + "\n" for row in table)
     unused = [f"{REVIEW.name}:{it.line}: no effect; fix or remove the line" for it in review if it.line not in used]
     sys.stderr.writelines(f"{line}\n" for line in unused)
     if not arguments.check:

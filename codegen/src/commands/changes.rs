@@ -13,10 +13,12 @@ use super::accepted::{self, Accepted};
 use super::console::{Console, counted};
 use super::pipeline::Run;
 use super::workspace::Workspace;
-use super::{InputArgs, Outcome, inventory, names, parallel, pipeline, swap};
+use super::{InputArgs, Outcome, inventory, names, parallel, pipeline, stack_export, swap};
 
 /// Decompression limit for a package schema.
 const MAX_SCHEMA_BYTES: usize = 1 << 30;
+
+const FULL_REPORT: &str = "The full report is generated/report/changes.md.\n";
 
 const BASELINE_HINT: &str = "specify a complete package schema, an inventory folder or a name lock";
 
@@ -32,6 +34,8 @@ pub enum FailOn {
 pub struct Options<'a> {
     /// The baseline, if not the accepted inventory.
     pub against: Option<&'a Path>,
+    /// An exported stack, to which the report is limited.
+    pub stack: Option<&'a Path>,
     pub json: bool,
     pub output: Option<&'a Path>,
     pub fail_on: &'a [FailOn],
@@ -49,6 +53,7 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
         Accepted::load(workspace, input)?
     };
     let exceptions = options.except.map(read_exceptions).transpose()?.unwrap_or_default();
+    let stack = options.stack.map(stack_export::read).transpose()?;
 
     // Read the baseline first so that a wrong path fails quickly.
     let path = options.against.unwrap_or(&committed);
@@ -67,11 +72,19 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
 
     let run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
     let mut changes = review(workspace, base, path, &before, &run, run.inventory())?;
-    changes.add_gaps(run.fidelity(workspace)?.new);
-
-    let text = match options.json {
-        true => serde_json::to_string_pretty(&changes)? + "\n",
-        false => changes.markdown(),
+    let text = match stack {
+        Some(resources) => {
+            let report = changes.for_stack(&resources, &before);
+            changes.retain(&report);
+            match options.json {
+                true => serde_json::to_string_pretty(&report)? + "\n",
+                false => report.text(&versions(path, &run)?) + FULL_REPORT,
+            }
+        }
+        None => {
+            changes.add_gaps(run.fidelity(workspace)?.new);
+            if options.json { serde_json::to_string_pretty(&changes)? + "\n" } else { changes.markdown() }
+        }
     };
     match options.output {
         Some(file) => swap::write_file(file, text.as_bytes())?,
@@ -95,6 +108,13 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
         }
     }
     Ok(outcome)
+}
+
+/// Names the schemas of the baseline in `path`, and those of the run.
+fn versions(path: &Path, run: &Run) -> Result<String> {
+    let behavior = if path.is_dir() { accepted::behavior(path)? } else { None };
+    let before = behavior.map_or_else(|| path.display().to_string(), |it| it.schemas().to_owned());
+    Ok(format!("Schemas {before} → {}", run.behavior.schemas()))
 }
 
 fn read_exceptions(path: &Path) -> Result<BTreeSet<String>> {

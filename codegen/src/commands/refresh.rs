@@ -5,7 +5,7 @@
 
 use std::fs;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use codegen::fetch::lock::Lock;
 use codegen::fetch::resolve::{Version, resolve};
 use codegen::fetch::{download, npm};
@@ -14,7 +14,7 @@ use super::console::Console;
 use super::files::{optional, remove_folder};
 use super::generate::{self, Options};
 use super::workspace::Workspace;
-use super::{InputArgs, swap};
+use super::{InputArgs, accepted, swap};
 
 pub fn refresh(
     workspace: &Workspace,
@@ -28,6 +28,7 @@ pub fn refresh(
     let candidate = workspace.with_candidate(scratch.join("candidate"));
     let current = Lock::read(&workspace.lock())?;
     let result = stage(&candidate, console, &current, version).and_then(|lock| {
+        require_accepted(workspace, &current, &lock)?;
         generate::generate(&candidate, console, input, options)?;
         print_pins(console, &current, &lock);
         update_cache(workspace, &candidate, &lock)
@@ -43,6 +44,21 @@ fn stage(candidate: &Workspace, console: &Console, current: &Lock, version: &Ver
     let lock = lock.context("the pins are unchanged")?;
     swap::write_file(&candidate.lock(), (serde_json::to_string_pretty(&lock)? + "\n").as_bytes())?;
     Ok(lock)
+}
+
+/// The next version is compared with the accepted one, so it could drop a type of the pinned one without a report.
+fn require_accepted(workspace: &Workspace, current: &Lock, next: &Lock) -> Result<()> {
+    let accepted = accepted::behavior(&workspace.inventory())?;
+    if next.version != current.version && accepted.is_some_and(|it| it.schemas() != current.version) {
+        bail!(
+            "{} {} is pinned but not accepted, so the pins are unchanged: another version could drop a type that you \
+             have deployed with it\n  next step: run `make accept`; if nothing uses that version, run `git checkout -- \
+             cf-schemas generated/Cargo.toml scripts/service-names.txt` instead",
+            current.package,
+            current.version
+        );
+    }
+    Ok(())
 }
 
 /// Moves the downloads into the checkout's cache. If this is interrupted, the next run repairs the cache.

@@ -61,6 +61,10 @@ impl Summary {
     pub fn add_pending(&mut self, review: &Review, folder: &Path, can_accept: bool) {
         let report = folder.join("report/changes.md").display().to_string();
         let breaking = review.lines(Impact::Breaking).len();
+        let stores = review.likely_stores().join(", ");
+        self.hints.extend((can_accept && !stores.is_empty()).then(|| {
+            format!("these new types may hold data, and `protectData` does not cover them, so set `protect` on each that you deploy: {stores}")
+        }));
         self.hints.extend(match can_accept {
             true => change_counts(review).map(|counts| format!("{counts}; review {report}, then run `make accept`")),
             false => (breaking > 0).then(|| format!("{}; see {report}", counted(breaking, "breaking change"))),

@@ -40,9 +40,11 @@ mod worked_example;
 mod slow {
     mod breaking_gate;
     mod deployments;
+    mod descriptions;
     mod new_types;
     mod refresh;
     mod repeated;
+    mod stack_report;
     #[cfg(unix)]
     mod stale_output;
 }

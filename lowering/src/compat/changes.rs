@@ -11,10 +11,12 @@ mod removed_types;
 mod renames;
 mod review;
 mod rows;
+mod stack;
 mod unions;
 
 pub use kind::{Impact, Kind};
 pub use review::Review;
+pub use stack::StackReport;
 
 use crate::compat::inventory::module_of;
 use serde::Serialize;

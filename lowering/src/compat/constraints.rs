@@ -9,7 +9,8 @@
 //! | `/path` | `unordered`, `transform`, `equality` |
 //!
 //! The inventory has one version of a type that several resources share, so each resource records its own properties here.
-//! A fact about the elements of a list or map starts with `*/`. Patterns and other rules are stored as digests.
+//! A fact about the elements of a list or map starts with `*/`. A pattern is a JSON string, and other rules are digests.
+//! Format 1 has digests of patterns too.
 
 mod collect;
 
@@ -20,7 +21,7 @@ use metadata::model;
 
 use super::inventory::Inventory;
 
-const HEADER: &str = "# Format 1. Written by `make accept`; see docs/dev/refreshing-schemas.md.";
+const HEADER: &str = "# Format 2. Written by `make accept`; see docs/dev/refreshing-schemas.md.";
 /// The place of the facts about a whole resource.
 pub(super) const ROOT: &str = ".";
 
@@ -41,6 +42,16 @@ pub(crate) const LIMITS: [&str; 10] = [
 /// Whether the first value of a limit allows less than the second.
 pub(crate) fn is_stricter(keyword: &str, one: f64, other: f64) -> bool {
     if keyword.to_lowercase().contains("min") { one > other } else { one < other }
+}
+
+/// Returns the text of a stored pattern, unless it is a digest.
+pub(crate) fn pattern(stored: &str) -> Option<String> {
+    serde_json::from_str(stored).ok()
+}
+
+/// Whether `old` is the digest that format 1 has for the pattern `new`.
+pub(crate) fn is_digest_of(old: &str, new: &str) -> bool {
+    pattern(new).is_some_and(|pattern| collect::digest(&pattern, 3) == old)
 }
 
 /// The constraints of all resources in one version of the package.
@@ -112,8 +123,8 @@ impl Constraints {
     /// The number of the first malformed line, and its problem.
     pub fn parse(text: &str) -> Result<Self, String> {
         let mut lines = text.trim_start_matches('\u{feff}').lines().map(str::trim_end).zip(1..);
-        if lines.next().is_none_or(|(line, _)| line != HEADER) {
-            return Err("1: expected the header of format 1".to_owned());
+        if lines.next().is_none_or(|(line, _)| line != HEADER && line != HEADER.replace('2', "1")) {
+            return Err("1: expected the header of format 1 or 2".to_owned());
         }
         let (mut resources, mut current) = (BTreeMap::<String, Places>::new(), "");
         for (line, number) in lines.filter(|(line, _)| !line.is_empty()) {
@@ -162,11 +173,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn format_1_round_trips_and_damage_is_an_error() {
-        let text = format!("{HEADER}\naws-native:zoo:Cage\n\t.\tdigest=0a\n\tCageLock.id\tdefault=\"a=b\"\trequired\n");
+    fn format_2_round_trips_and_damage_is_an_error() {
+        let text = format!(
+            "{HEADER}\naws-native:zoo:Cage\n\t.\tdigest=0a\n\tCageLock.id\tdefault=\"a=b\"\tpattern=\"^a\\t \"\trequired\n"
+        );
         let saved = format!("\u{feff}{}", text.replace('\n', "\r\n"));
         assert_eq!(Constraints::parse(&saved).unwrap().to_string(), text);
-        assert!(Constraints::parse(&text.replace("Format 1", "Format 2")).unwrap_err().starts_with("1: "));
+        assert!(Constraints::parse(&text.replace("Format 2", "Format 3")).unwrap_err().starts_with("1: "));
         assert!(Constraints::parse(&format!("{text}<<<<<<< HEAD\n")).unwrap_err().starts_with("5: "));
         assert!(Constraints::parse(&format!("{text}\t.\tdigest=0b\n")).unwrap_err().ends_with("listed twice"));
     }

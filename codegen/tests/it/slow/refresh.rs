@@ -163,6 +163,28 @@ fn one_command_moves_both_pins_with_one_download() {
 }
 
 #[test]
+fn pin_that_is_not_accepted_does_not_move() {
+    let fixture = Fixture::new();
+    let mut vault = new_schema();
+    vault["typeName"] = json!("AWS::Some::Vault");
+    fixture.publish("2.0", &[new_schema().to_string(), vault.to_string()]);
+    fixture.publish("3.0", &[new_schema().to_string()]);
+    for (file, text) in
+        [("name-limits", "[]"), ("sets", "rules: []"), ("equality", "[]"), ("existence", "stateful: {}")]
+    {
+        fixture.write(&format!("cf-schemas/semantics/{file}.yaml"), text);
+    }
+    assert!(fixture.succeed(LATEST).contains("set `protect` on each that you deploy: AWS::Some::Vault\n"));
+
+    let third = ["generate", "--schemas", "3.0"];
+    fixture.fail(&third, "some 2.0 is pinned but not accepted");
+    fixture.succeed(LATEST);
+    fixture.succeed(&["accept"]);
+    fixture.succeed(&third);
+    assert!(fixture.read(REPORT).contains("### Resource retired (1)"));
+}
+
+#[test]
 fn report_opens_with_the_worst_changes() {
     let fixture = Fixture::new();
     assert!(fixture.succeed(LATEST).contains("\n6 breaking and 4 compatible changes, and 3 deployment risks; review "));

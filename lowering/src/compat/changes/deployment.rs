@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::marks::exists;
 use super::review::{Category, Entry, Section};
-use crate::compat::constraints::{Constraints, Facts, LIMITS, Place, Places, ROOT, is_stricter};
+use crate::compat::constraints::{self, Constraints, Facts, LIMITS, Place, Places, ROOT, is_stricter};
 use crate::compat::inventory::{Inventory, ResourceFacts, TypeFacts};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -88,7 +88,8 @@ pub(super) fn changes(inventory: &Inventory, before: &Constraints, after: &Const
                 Some(path) if exists(inventory, released, path) => Some(path),
                 // A type that resources share is not preserved, so its property can vanish.
                 None if was_shared && new.path.is_empty() => {
-                    entries.push(Entry::new(Category::Deployment(DeploymentKind::RemovedByAws), token, Some(name)));
+                    let removed = Entry::new(Category::Deployment(DeploymentKind::RemovedByAws), token, Some(name));
+                    entries.push(Entry { place: Some(name.clone()), ..removed });
                     continue;
                 }
                 // Sharing starts or ends with another resource, and changes which requirements are recorded.
@@ -97,8 +98,9 @@ pub(super) fn changes(inventory: &Inventory, before: &Constraints, after: &Const
                 _ => continue,
             };
 
-            for (kind, before, after) in compare(&old.facts(), &new.facts()) {
-                entries.push(Entry { before, after, ..Entry::new(Category::Deployment(kind), token, path) });
+            for ((kind, before, after), fact) in compare(&old.facts(), &new.facts()) {
+                let entry = Entry::new(Category::Deployment(kind), token, path);
+                entries.push(Entry { before, after, place: Some(name.clone()), fact, ..entry });
             }
         }
     }
@@ -133,12 +135,15 @@ fn was_released(inventory: &Inventory, resource: &ResourceFacts, place: &Place) 
 
 type Finding = (DeploymentKind, Option<String>, Option<String>);
 
-fn compare(old: &Facts, new: &Facts) -> Vec<Finding> {
+/// Returns each finding with the name and the new value of its fact.
+fn compare(old: &Facts, new: &Facts) -> Vec<(Finding, Option<(String, String)>)> {
     use DeploymentKind as Kind;
     // A removal takes all other facts with it.
     match [old, new].map(|facts| facts.contains_key("removed")) {
-        [false, true] => return vec![(Kind::RemovedByAws, None, None)],
-        [true, false] => return vec![(Kind::ConstraintRelaxed, None, Some("it is in the schema again".to_owned()))],
+        [false, true] => return vec![((Kind::RemovedByAws, None, None), None)],
+        [true, false] => {
+            return vec![((Kind::ConstraintRelaxed, None, Some("it is in the schema again".to_owned())), None)];
+        }
         _ => {}
     }
 
@@ -164,7 +169,7 @@ fn compare(old: &Facts, new: &Facts) -> Vec<Finding> {
         let named = |kind| (kind, None, Some(subject.to_owned()));
         let lost = |values: String| (Kind::ValuesLost, None, Some(values));
 
-        found.push(match (name.trim_start_matches("*/"), old, new) {
+        let finding = match (name.trim_start_matches("*/"), old, new) {
             ("digest" | "retired", ..) => continue,
             ("tags", _, None) => (Kind::TagStyleLost, old.cloned(), None),
             ("tags", ..) => both(Kind::TaggingChanged, ""),
@@ -181,10 +186,21 @@ fn compare(old: &Facts, new: &Facts) -> Vec<Finding> {
                 let is_tighter = limits.is_none_or(|(old, new)| is_stricter(keyword, new, old));
                 both(if is_tighter { Kind::LimitTightened } else { Kind::ConstraintRelaxed }, name)
             }
+            ("pattern", Some(old), Some(new)) if constraints::is_digest_of(old, new) => continue,
+            ("pattern", ..) => (Kind::ConstraintChanged, Some(pattern(name, old)), Some(pattern(name, new))),
             _ => named(Kind::ConstraintChanged),
-        });
+        };
+        found.push((finding, new.map(|value| (name.clone(), value.clone()))));
     }
     found
+}
+
+fn pattern(name: &str, fact: Option<&String>) -> String {
+    match fact.map(|stored| constraints::pattern(stored)) {
+        Some(Some(pattern)) => format!("{name} {}", crate::package::text::visible(&pattern)),
+        Some(None) => format!("another {name}"),
+        None => "none".to_owned(),
+    }
 }
 
 /// Renders the fact about a generated name. It stores an unknown limit as zero, as in `name, length 0 to 64, format b89a`.

@@ -13,8 +13,8 @@ use super::{Changes, Kind, Review, unions};
 const ADVICE: &str = "Deprecate first: unless AWS's behavior really changed, undo a breaking change with an overlay in \
                       `cf-schemas/overlays/`.\nMention the others in the changelog, then run `make accept`.";
 
-const DEPLOYMENT_ADVICE: &str = "Programs keep compiling. Check warns about inputs that the new schemas reject, and fails under \
-                                 `strictValidation`.\nUndo what only cfn-lint demands with an overlay; `make compare-schemas` finds it.";
+const DEPLOYMENT_ADVICE: &str = "Programs keep compiling. `make generate STACK=FILE` lists those that affect one \
+                                 stack.\nUndo what only cfn-lint demands with an overlay; `make compare-schemas` finds it.";
 
 const GAP_ADVICE: &str = "The schema allows these values, but an SDK cannot write or read them. Correct the schema or its \
                           type with an overlay, or list the place with a reason in `cf-schemas/limits.yaml`.";

@@ -103,6 +103,12 @@ pub(super) struct Entry {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
     pub why: &'static str,
+    /// The place in [`Constraints`]. A nested property can occur at other paths than the shortest.
+    #[serde(skip)]
+    pub place: Option<String>,
+    /// The name and the new value of the constraint.
+    #[serde(skip)]
+    pub fact: Option<(String, String)>,
 }
 
 impl Review {
@@ -223,6 +229,11 @@ impl Review {
         self.section(Section::Deployment).map(Entry::line).collect()
     }
 
+    /// Returns the new types that `protectData` does not cover, and that have a sign of holding data.
+    pub fn likely_stores(&self) -> Vec<&str> {
+        self.unprotected.iter().filter(|it| !it.signs.is_empty()).map(|it| it.cfn_type.as_str()).collect()
+    }
+
     pub(super) fn section(&self, section: Section) -> impl Iterator<Item = &Entry> {
         let is_repeated = move |entry: &Entry| section == Section::Deployment && ALSO_DEPLOYMENT.contains(&entry.kind);
         self.changes.iter().filter(move |entry| entry.impact == section || is_repeated(entry))
@@ -256,7 +267,7 @@ impl Entry {
     pub(super) fn new(kind: Category, token: &str, path: Option<&str>) -> Self {
         let (impact, _, why) = kind.describe();
         let (module, token, path) = (module_of(token).to_owned(), token.to_owned(), path.map(str::to_owned));
-        Self { module, impact, kind, token, path, before: None, after: None, why }
+        Self { module, impact, kind, token, path, before: None, after: None, why, place: None, fact: None }
     }
 
     /// The last name in the path.
@@ -264,7 +275,7 @@ impl Entry {
         self.path.as_ref()?.rsplit('/').find(|name| *name != "*")
     }
 
-    fn line(&self) -> String {
+    pub(super) fn line(&self) -> String {
         format!("{}: {}", self.subject(), self.label())
     }
 
@@ -282,7 +293,18 @@ impl Entry {
 
 impl From<Change> for Entry {
     fn from(Change { module, impact, kind, token, path, before, after, why }: Change) -> Self {
-        Self { module, impact: impact.into(), kind: Category::Api(kind), token, path, before, after, why }
+        Self {
+            module,
+            impact: impact.into(),
+            kind: Category::Api(kind),
+            token,
+            path,
+            before,
+            after,
+            why,
+            place: None,
+            fact: None,
+        }
     }
 }
 

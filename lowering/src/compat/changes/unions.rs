@@ -35,7 +35,7 @@ fn element(ty: &str, depth: usize) -> &str {
 }
 
 /// Splits a union into its arms. Any other type is its own single arm.
-fn arms(ty: &str) -> BTreeSet<&str> {
+pub(super) fn arms(ty: &str) -> BTreeSet<&str> {
     let inner = ty.strip_prefix('(').and_then(|rest| rest.strip_suffix(')')).unwrap_or(ty);
     let mut depth = 0_isize;
     let is_separator = |character: char| {

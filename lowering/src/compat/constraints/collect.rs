@@ -138,7 +138,7 @@ impl<'a> Walk<'a> {
             let is_void = |limit: &f64| *limit == 0.0 && ["minLength", "minItems", "minProperties"].contains(&keyword);
             add(keyword, own[keyword].as_f64().filter(|limit| !is_void(limit)).map(|limit| limit.to_string()));
         }
-        add("pattern", own.get("pattern").map(|pattern| digest(pattern, 3)));
+        add("pattern", own.get("pattern").map(Value::to_string));
         add("rules", rules(nodes));
         add("integer", (*ty == Type::Number && own["type"] == "integer").then(String::new));
         match (ty, own["enum"].as_array()) {
@@ -220,6 +220,6 @@ fn rules(nodes: &Nodes<'_>) -> Option<String> {
     (!found.is_empty()).then(|| digest(&Value::Array(found), 3))
 }
 
-fn digest(value: &impl Serialize, bytes: usize) -> String {
+pub(super) fn digest(value: &impl Serialize, bytes: usize) -> String {
     hex::encode(&Sha256::digest(serde_json::to_vec(value).unwrap_or_default())[..bytes])
 }
