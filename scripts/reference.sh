@@ -8,7 +8,7 @@ cd "$(dirname "$0")/.."
 command -v npm >/dev/null || { echo "reference: npm not found; install Node.js 20 or later" >&2; exit 1; }
 tool=tools/reference
 if ! cmp -s $tool/package-lock.json $tool/node_modules/installed.json; then
-  [ ! -t 2 ] || echo "reference: installing Eleventy, Pagefind and TypeScript (once)" >&2
+  [ ! -t 2 ] || echo "reference: installing Eleventy, Pagefind and the tools of their tests (once)" >&2
   (cd $tool && npm ci --include=dev --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel=error >/dev/null)
   cp $tool/package-lock.json $tool/node_modules/installed.json
 fi
@@ -25,6 +25,8 @@ case ${1:-} in
     mv "$work/site" reference
     echo "Built reference/. To browse and search it, run: python3 -m http.server --bind 127.0.0.1 --directory reference" ;;
   check)
+    CHROMIUM=${CHROMIUM:-$(command -v chromium)} || { echo "reference: install chromium, or set CHROMIUM to its path" >&2; exit 1; }
+    export CHROMIUM
     pages s3,sqs,resourceexplorer2
     PAGES=$work/pages.jsonl node --test-reporter=spec $tool/site.test.js ;;
   types) $tool/node_modules/.bin/tsc --project $tool ;;

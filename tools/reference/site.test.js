@@ -1,10 +1,12 @@
 // Builds the pages in the file PAGES, and one with markup in its text, and tests the site. Run `make check-reference`.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { appendFileSync, readdirSync, readFileSync } from "node:fs";
-import { test } from "node:test";
+import { once } from "node:events";
+import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { after, before, describe, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { runInNewContext } from "node:vm";
+import { chromium } from "playwright-core";
 import { markdown } from "./markdown.js";
 
 const input = process.env.PAGES;
@@ -52,27 +54,105 @@ test("text from AWS stays text", () => {
   assert.equal(markdown("**a** *b* [c](https://d)"), '<p><strong>a</strong> <em>b</em> <a href="https://d">c</a></p>\n');
 });
 
-test("search finds names and properties, and escapes excerpts", async (context) => {
-  // Runs the browser's search module, with its requests served from the site's files.
-  /** @type {typeof fetch} */
-  const serve = async (path) => new Response(readFileSync(new URL(`.${path}`, root)));
-  context.mock.method(globalThis, "fetch", serve);
-  const pagefind = await import(`data:text/javascript,${encodeURIComponent(read("pagefind/pagefind.js"))}`);
-  const PagefindUI = context.mock.fn();
-  runInNewContext(read("search.js"), { location: { protocol: "http:" }, PagefindUI });
-  await pagefind.options({ basePath: "/pagefind/", ranking: PagefindUI.mock.calls[0].arguments[0].ranking });
-  /** @param {string} query */
-  const first = async (query) => (await pagefind.search(query)).results[0]?.data();
-  for (const [query, title] of [
-    ["AWS::S3::Bucket", "s3:Bucket"],
-    ["aws-native:sqs:Queue", "sqs:Queue"],
-    ["s3 bucket", "s3:Bucket"],
-    ["s3 BucketPolicy", "s3:BucketPolicy"],
-    ["BucketObject", "s3:BucketObject"],
-    ["getQueue", "sqs:getQueue"],
-    ["noncurrentDays", "s3:Bucket"],
-  ]) {
-    assert.equal((await first(query))?.meta.title, title, query);
-  }
-  assert.match((await first("zebra")).excerpt, /&lt;img/);
+describe("in Chromium", () => {
+  const types = new Map([["js", "text/javascript"], ["css", "text/css"], ["html", "text/html"]]);
+  const server = createServer((request, response) => {
+    const file = new URL(`.${new URL(request.url ?? "", "http://site").pathname}`, root);
+    const type = types.get(file.pathname.split(".").at(-1) ?? "") ?? "application/octet-stream";
+    if (existsSync(file)) response.writeHead(200, { "content-type": type }).end(readFileSync(file));
+    else response.writeHead(404).end();
+  });
+  /** @type {import("playwright-core").Browser} */
+  let browser;
+  before(async () => {
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    assert.ok(process.env.CHROMIUM, "CHROMIUM is not set; run `make check-reference`");
+    browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ["--disable-quic"] });
+  });
+  after(async () => {
+    server.close();
+    await browser?.close();
+  });
+
+  /** @param {import("playwright-core").BrowserContextOptions} [options] */
+  const newPage = (options) => {
+    const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+    return browser.newPage({ baseURL: `http://127.0.0.1:${port}/`, ...options });
+  };
+  /** @type {(page: import("playwright-core").Page) => import("playwright-core").Locator} */
+  const firstHit = (page) => page.locator(".pagefind-ui__result-link").first();
+  /** @type {(page: import("playwright-core").Page, id: string) => Promise<void>} */
+  const assertShown = async (page, id) => {
+    await page.waitForURL((url) => url.hash === `#${id}`);
+    const [bar, target] = await Promise.all(["nav", `[id="${id}"]`].map((it) => page.locator(it).boundingBox()));
+    assert.ok(bar && target && target.y >= bar.y + bar.height && target.y < 300, `${id} is at ${target?.y}`);
+  };
+
+  test("search finds names and properties, and escapes excerpts", async () => {
+    const page = await newPage();
+    for (const [query, title] of [
+      ["AWS::S3::Bucket", "s3:Bucket"],
+      ["aws-native:sqs:Queue", "sqs:Queue"],
+      ["s3 bucket", "s3:Bucket"],
+      ["s3 BucketPolicy", "s3:BucketPolicy"],
+      ["BucketObject", "s3:BucketObject"],
+      ["getQueue", "sqs:getQueue"],
+      ["noncurrent_days", "s3:Bucket › s3:BucketNoncurrentVersionExpiration.noncurrentDays"],
+      ["zebra", "zoo:Cage"],
+    ]) {
+      await page.goto(`index.html?${new URLSearchParams({ q: query })}`);
+      assert.equal(await firstHit(page).innerText(), title, query);
+    }
+    assert.match(await page.locator(".pagefind-ui__result-excerpt").first().innerText(), /<img/);
+  });
+
+  test("a hit opens its nested type, and going back shows the results again", async () => {
+    const [page, type] = [await newPage(), "s3:BucketNoncurrentVersionExpiration"];
+    await page.goto("index.html");
+    await page.locator("#search input").fill(type);
+    await firstHit(page).click();
+    await assertShown(page, type);
+    await page.goBack();
+    assert.equal(await firstHit(page).innerText(), `s3:Bucket › ${type}`);
+    await page.getByRole("button", { name: "Clear" }).click();
+    await page.waitForURL((url) => !url.search);
+  });
+
+  test("search says when any file of it cannot be loaded", async () => {
+    for (const file of ["pagefind-ui.js", "pagefind.js", "pagefind-entry.json", "pf_meta", "wasm.", "pf_index", "pf_fragment"]) {
+      for (const isMissing of [true, false]) {
+        const page = await newPage();
+        await page.route((url) => url.pathname.includes(file), (route) => (isMissing ? route.fulfill({ status: 404 }) : route.abort()));
+        await page.goto("index.html?q=queue");
+        assert.match(await page.getByRole("alert").innerText(), /could not load/, file);
+        await page.close();
+      }
+    }
+  });
+
+  test("on a phone, a nested type is visible and leads to its parent, the search and the front page", async () => {
+    const page = await newPage({ viewport: { width: 375, height: 667 } });
+    await page.goto("s3/resources/Bucket.html#s3:BucketNoncurrentVersionExpiration");
+    await assertShown(page, "s3:BucketNoncurrentVersionExpiration");
+    await page.locator(":target + p a").first().click();
+    await assertShown(page, "s3:BucketRule.noncurrentVersionExpiration");
+    await page.locator("nav").getByText("Search").click();
+    await page.locator("#search input:focus").waitFor();
+    await page.locator("nav").getByText("Home").click();
+    await page.getByRole("heading", { name: "Services" }).waitFor();
+  });
+
+  test("a resource links to its getter and to the inputs that replace it, and its example can be copied", async () => {
+    const page = await newPage({ permissions: ["clipboard-read", "clipboard-write"] });
+    await page.goto("sqs/resources/Queue.html");
+    await page.getByRole("link", { name: "getQueue" }).click();
+    await page.getByText("Manage one with").getByRole("link").click();
+    await page.locator("#Replacement ~ ul").getByRole("link", { name: "queueName" }).click();
+    await assertShown(page, "Inputs.queueName");
+
+    assert.match(await page.locator("#Example + p").innerText(), /Pulumi YAML/);
+    await page.getByRole("button", { name: "Copy" }).first().click();
+    await page.getByRole("button", { name: "Copied" }).waitFor();
+    assert.match(await page.evaluate(() => navigator.clipboard.readText()), /type: aws-native:sqs:Queue\n/);
+  });
 });

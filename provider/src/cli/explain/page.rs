@@ -16,6 +16,8 @@ pub(super) struct Page {
     pub token: String,
     pub kind: &'static str,
     pub cfn_type: Option<&'static str>,
+    /// The resource that a getter reads.
+    pub resource: Option<&'static str>,
     pub text: String,
     pub sections: Vec<Section>,
     /// Nested types, titled by their tokens without the package.
@@ -74,6 +76,7 @@ impl Source<'_> {
             token: token.to_owned(),
             kind: "type",
             cfn_type: (self.resource_by_token)(token).map(Resource::cfn_type),
+            resource: None,
             text: prose.trim().to_owned(),
             sections: Vec::new(),
             types: Vec::new(),
@@ -90,7 +93,7 @@ impl Source<'_> {
         } else if self.package.functions.contains_key(token) {
             page.kind = "function";
             if let Some(Function::Getter(resource)) = Function::find(token, self.resource_by_token) {
-                // The schema only repeats the description of the resource.
+                page.resource = Some(resource.token());
                 page.text = format!("{}Reads an existing `{}`.", deprecation(spec), resource.token());
             }
             page.add("Inputs", "", properties(&spec["inputs"]["properties"], &spec["inputs"]["required"]));
@@ -122,6 +125,7 @@ impl Source<'_> {
             token: format!("{}.{}", page.token, property.name),
             kind: "property",
             cfn_type: None,
+            resource: None,
             text: String::new(),
             sections: Vec::new(),
             types: Vec::new(),
