@@ -2,12 +2,17 @@
 
 It compares our host and provider with Pulumi's host and the Go provider, on 100 resources: the host's start, CPU time
 and peak memory, and an unchanged preview. Against a stub of the engine, 10,000 instances of a resource may cost 11
-times the CPU of 1,000. For 2,000 resources that select from 2,000 ids, the limit is 12 times that of 200.
+times the CPU of 1,000. After `switch`, a preview of 16 resources on Pulumi's host may cost no more CPU than with
+the Go provider from the plugin cache. For 2,000 resources that select from 2,000 ids, the limit is 12 times that of 200.
 """
 
 import argparse
 import json
+import os
+import resource as usage
 import shlex
+import shutil
+import subprocess
 import sys
 import tempfile
 import time
@@ -15,7 +20,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from statistics import median
 
-from harness import HOST, PROVIDER, REFERENCE, Stack, emulator, progress, server
+from harness import HOST, PROVIDER, REFERENCE, TOOLS, Stack, emulator, progress, server
 from stub_engine import host_seconds
 
 MAX_REPETITION_GROWTH = 11
@@ -95,6 +100,39 @@ def time_row(name: str, samples: list[list[float]]) -> None:
     row(name, "ms", *(1000 * median(column) for column in zip(*samples)))
 
 
+def preview_cpu(stack: Stack) -> float:
+    before = usage.getrusage(usage.RUSAGE_CHILDREN)
+    stack.pulumi("preview", "--expect-no-changes")
+    after = usage.getrusage(usage.RUSAGE_CHILDREN)
+    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
+def switch_row(ours: Path, peer: Path, endpoint: str, cleanup: ExitStack, runs: int) -> None:
+    """Fails if a preview on Pulumi's host costs more CPU after `switch` than with the Go provider."""
+    stacks = []
+    for _ in range(2):
+        work = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
+        write_program(work / "project", 16)
+        stack = Stack(work, endpoint, REFERENCE, peer)
+        # The engine caches no schema of a plugin on PATH.
+        (stack.plugins / PROVIDER).unlink()
+        cache = work / "home/plugins/resource-aws-native-v1.74.1"
+        cache.mkdir(parents=True)
+        shutil.copy(peer / PROVIDER, cache)
+        stack.environment |= {"PULUMI_HOME": str(work / "home"), "PATH": f"{TOOLS}{os.pathsep}{stack.environment['PATH']}"}
+        stack.pulumi("up", "--yes", "--skip-preview")
+        stacks.append(stack)
+    switched = stacks[0]
+    subprocess.run([ours / PROVIDER, "switch"], cwd=switched.project, env=switched.environment, capture_output=True, check=True)
+    switched.pulumi("up", "--yes", "--skip-preview")
+
+    samples = [[preview_cpu(stack) for stack in stacks] for _ in range(3 * runs)]
+    time_row("CPU of a preview on Pulumi's host, 16 resources (switched, and with the Go provider)", samples)
+    after, before = (median(column) for column in zip(*samples))
+    if after > before:
+        sys.exit(f"a preview costs {after / before:.2f} times the CPU after `switch`")
+
+
 def repetition_rows(host: Path, runs: int) -> None:
     """Fails if the CPU time of repeated resources grows faster than their instances."""
     cases = [
@@ -136,6 +174,8 @@ def main() -> None:
                 label = f"100 resources (reference with {name} provider)"
                 row(f"host peak memory, {label}", "MiB", our_usage["memory"], usage["memory"])
                 row(f"host CPU, {label}", "ms", 1000 * our_usage["cpu"], 1000 * usage["cpu"])
+        if arguments.peer:
+            switch_row(ours, arguments.peer, endpoint, cleanup, arguments.runs)
         stacks[0].pulumi("stack", "init", "empty")
         for resources in (200, 600, 2000):
             cpu = host_usage(stacks[0], ours, resources)["cpu"]

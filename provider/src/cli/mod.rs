@@ -62,9 +62,8 @@ enum Command {
     /// and prints the report of `doctor` and the next steps. It deploys nothing. The copy's folder has its own
     /// .gitignore, and is omitted from the archives that this provider uploads.
     ///
-    /// A YAML program has no SDK, so give `--as` the number that `--version` prints. With Pulumi's own YAML host, also
-    /// set the resource option `version` to that number. Otherwise the CLI loads the provider's schema again in every
-    /// run, which is slow. A trial may cache that schema in the folder `schemas` of the Pulumi home, which you can delete.
+    /// A YAML program that requests no version gets a further entry in that block, with a `version` under which Pulumi
+    /// caches the provider's schema. Without it, Pulumi's own YAML host would load the schema again in every run.
     Switch(switch::Arguments),
     /// Copy this binary into the project, or into Pulumi's plugin cache with a backup of the Go plugin
     ///

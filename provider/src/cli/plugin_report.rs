@@ -12,6 +12,9 @@ use super::sst::Sst;
 use super::{PROGRAM, VERSION, home, project_install};
 use crate::diagnostics::commands;
 
+/// The placeholder for a version that is not known, which `switch` finds by itself.
+const ANY_VERSION: &str = "VERSION";
+
 /// One line for each request that the engine treats differently. A plugin that cannot start is an error.
 pub(super) fn requests(lookup: &Lookup, project: Option<&Project>) -> Vec<Result<String>> {
     let (unversioned, fallback) = (lookup.resolve(None), lookup.resolve(Some(&OTHER_VERSION)));
@@ -40,12 +43,13 @@ fn missing() -> String {
         true => "the engine fails, because downloads are disabled",
         false => "without a pluginDownloadURL, the engine downloads the Go provider",
     };
-    format!("none; {effect}; to use this provider, {}", switch_advice("VERSION"))
+    format!("none; {effect}; to use this provider, {}", switch_advice(ANY_VERSION))
 }
 
 /// Names the project's switch first, because only that outlasts an SDK upgrade and sets the lock.
 pub(super) fn switch_advice(version: &str) -> String {
-    format!("run `{PROGRAM} switch --as {version}` in the project, or `install --as {version}` without one")
+    let flag = if version == ANY_VERSION { String::new() } else { format!(" --as {version}") };
+    format!("run `{PROGRAM} switch{flag}` in the project, or `install --as {version}` without one")
 }
 
 fn describe(Plugin { origin, binary, version }: &Plugin, project: Option<&Project>) -> Result<String> {
@@ -62,7 +66,7 @@ fn describe(Plugin { origin, binary, version }: &Plugin, project: Option<&Projec
         "{}, from {from}, is missing or not executable; {}",
         binary.display(),
         match origin {
-            Origin::Cache => switch_advice("VERSION"),
+            Origin::Cache => switch_advice(ANY_VERSION),
             Origin::ProjectPlugins => format!("run `{PROGRAM} install --project`, or correct the path"),
             _ => "correct the path or the file's mode".to_owned(),
         }

@@ -23,6 +23,8 @@ pub(super) struct Project {
     pub(super) directory: PathBuf,
     #[serde(skip)]
     pub(super) file: PathBuf,
+    name: Option<serde_json::Value>,
+    runtime: Option<serde_json::Value>,
     plugins: Option<Plugins>,
     packages: Option<BTreeMap<String, Package>>,
 }
@@ -89,9 +91,28 @@ impl Project {
         self.plugins.is_some()
     }
 
-    /// The first `aws-native` entry of `plugins.providers`, whether its directory exists or not.
+    pub(super) fn is_yaml(&self) -> bool {
+        self.runtime.as_ref().is_some_and(|runtime| runtime == "yaml" || runtime["name"] == "yaml")
+    }
+
+    pub(super) fn name(&self) -> &str {
+        self.name.as_ref().and_then(|name| name.as_str()).unwrap_or_default()
+    }
+
+    /// The first `aws-native` entry of `plugins.providers` that selects a binary, whether its directory exists or not.
     pub(super) fn entry(&self) -> Option<&Plugin> {
-        self.plugins.as_ref()?.providers.iter().flatten().find(|plugin| plugin.name == PACKAGE)
+        self.providers().find(|plugin| plugin.name == PACKAGE && !self.is_cache_key(plugin))
+    }
+
+    fn providers(&self) -> impl Iterator<Item = &Plugin> {
+        self.plugins.iter().flat_map(|plugins| plugins.providers.iter().flatten())
+    }
+
+    /// Whether an entry only gives a version to the next one, which has the same folder; see [`super::project_file`].
+    fn is_cache_key(&self, entry: &Plugin) -> bool {
+        let mut rest = self.providers().filter(|it| it.name == entry.name).skip_while(|it| !std::ptr::eq(*it, entry));
+        !entry.serves_every_version()
+            && rest.nth(1).is_some_and(|it| it.serves_every_version() && it.path == entry.path)
     }
 
     /// The version of the copy from `install --project` that the entry names.
@@ -123,8 +144,7 @@ impl Project {
     /// Any provider's entry is invalid, in which case the engine loads no plugin at all.
     pub(super) fn plugins(&self) -> Result<Vec<Declared>> {
         let (mut declared, mut seen) = (Vec::new(), BTreeSet::new());
-        for Plugin { name, path, version } in self.plugins.iter().flat_map(|plugins| plugins.providers.iter().flatten())
-        {
+        for plugin @ Plugin { name, path, version } in self.providers() {
             let entry = || format!("`{name}` in the project file's `plugins`");
             let version = version.as_deref().filter(|version| !version.is_empty()).map(Version::parse).transpose();
             let version = version.ok().with_context(|| format!("{} needs a full version such as 1.84.0", entry()))?;
@@ -132,7 +152,7 @@ impl Project {
                 ensure!(seen.insert((name, version.clone())), "{} is listed twice for {version}; remove one", entry());
             }
             let directory = self.plugin_directory(path).with_context(entry)?;
-            if name == PACKAGE {
+            if name == PACKAGE && !self.is_cache_key(plugin) {
                 declared.push(Declared { directory, version, is_package: false });
             }
         }

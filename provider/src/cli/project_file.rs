@@ -1,23 +1,38 @@
 //! Appends the `plugins` block to a project file without changing any other byte, or what the rest means.
+//!
+//! The engine caches a schema only under a version, which a YAML program seldom requests. An entry with a `version` gives
+//! it one, but serves no other, so a second entry with the same folder keeps those from the Go provider.
 
 use serde_json::{Value as Json, json};
 
 use super::project::PACKAGE;
 
-/// The block that selects the plugin in the folder `path`, without a final newline.
-pub(super) fn yaml_block(path: &str) -> String {
-    format!("plugins:\n  providers:\n    - name: {PACKAGE}\n      path: {path}")
+/// The entries that select the plugin in one folder.
+pub(super) struct Block {
+    pub(super) path: String,
+    /// The version under which the engine caches the schema.
+    pub(super) cache_key: Option<String>,
 }
 
-/// The value of that block.
-pub(super) fn plugins(path: &str) -> Json {
-    json!({"providers": [{"name": PACKAGE, "path": path}]})
+impl Block {
+    /// Has no final newline.
+    pub(super) fn yaml(&self) -> String {
+        let entry = format!("\n    - name: {PACKAGE}\n      path: {}", self.path);
+        let cached =
+            self.cache_key.as_ref().map(|key| format!("{entry}\n      version: {key} # lets Pulumi cache the schema"));
+        format!("plugins:\n  providers:{}{entry}", cached.unwrap_or_default())
+    }
+
+    pub(super) fn json(&self) -> Json {
+        let cached = self.cache_key.iter().map(|key| json!({"name": PACKAGE, "path": self.path, "version": key}));
+        json!({"providers": Vec::from_iter(cached.chain([json!({"name": PACKAGE, "path": self.path})]))})
+    }
 }
 
 /// The text to append to `source`, if the result is one document with the old value and the block.
-pub(super) fn appendix(source: &str, path: &str) -> Option<String> {
+pub(super) fn appendix(source: &str, block: &Block) -> Option<String> {
     let mut expected = parse(source)?;
-    if expected.as_object_mut()?.insert("plugins".to_owned(), plugins(path)).is_some() {
+    if expected.as_object_mut()?.insert("plugins".to_owned(), block.json()).is_some() {
         return None;
     }
 
@@ -28,7 +43,7 @@ pub(super) fn appendix(source: &str, path: &str) -> Option<String> {
         false => newline.to_owned(),
     };
     let indentation = indentation(source);
-    for line in yaml_block(path).lines() {
+    for line in block.yaml().lines() {
         appendix.extend([indentation, line, newline]);
     }
 
@@ -57,9 +72,13 @@ fn indentation(source: &str) -> &str {
 mod tests {
     use super::*;
 
+    fn cached() -> Block {
+        Block { path: "p".to_owned(), cache_key: Some("1.85.1010+shop".to_owned()) }
+    }
+
     #[test]
     fn block_follows_the_style_of_the_file() {
-        let block = format!("{}\n", yaml_block("p"));
+        let block = format!("{}\n", cached().yaml());
         let indented = String::from_iter(block.lines().map(|line| format!("  {line}\n")));
         for (source, expected) in [
             ("name: shop # ours\n# the end\n", block.clone()),
@@ -71,7 +90,7 @@ mod tests {
             ("name: shop\ndescription: |-\n  one", format!("\n{block}")),
             ("base: &base {a: 1}\nconfig:\n  <<: *base\n  1: 2\n", block.clone()),
         ] {
-            assert_eq!(appendix(source, "p"), Some(expected), "{source:?}");
+            assert_eq!(appendix(source, &cached()), Some(expected), "{source:?}");
         }
     }
 
@@ -90,7 +109,7 @@ mod tests {
             "- name\n",
             "",
         ] {
-            assert_eq!(appendix(source, "p"), None, "{source:?}");
+            assert_eq!(appendix(source, &cached()), None, "{source:?}");
         }
     }
 }

@@ -8,12 +8,13 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 use semver::Version;
 
+use super::PROGRAM;
 use super::install::explain_denial;
 use super::plugin_cache::{DIRECTORY_PREFIX, PluginCache, binary_in, copy_atomically};
 use super::plugin_report::newer_than_binary;
 use super::project::{INSTALL_FOLDER, PACKAGE, Project};
+use super::project_file::Block;
 use super::sst::Sst;
-use super::{PROGRAM, project_file};
 use crate::published_sdk;
 
 pub(super) fn run(versions: &[Version], out: &mut impl Write) -> Result<()> {
@@ -62,6 +63,15 @@ pub(super) fn folder(version: &Version) -> String {
     format!("{INSTALL_FOLDER}/{DIRECTORY_PREFIX}{version}")
 }
 
+/// The entries that select the copy. A YAML program that has no SDK's version gets a key for the schema cache.
+pub(super) fn block(project: &Project, version: &Version) -> Block {
+    // The cache serves the whole machine, on which another project may have another build.
+    let name = project.name().replace(|it: char| !it.is_ascii_alphanumeric(), "-");
+    let key = format!("{}.{}.{}+{name}", version.major, version.minor, version.patch);
+    let needs_key = project.is_yaml() && !published_sdk::has_version(version) && !name.is_empty();
+    Block { path: folder(version), cache_key: needs_key.then_some(key) }
+}
+
 /// Whether the project file selects the copy of this version for every SDK version.
 pub(super) fn is_selected(project: &Project, version: &Version) -> bool {
     project.declared_version().as_ref() == Some(version) && project.entry().is_some_and(|it| it.serves_every_version())
@@ -95,13 +105,13 @@ fn copy_into(directory: &Path) -> Result<()> {
 pub(super) fn edit_by_hand(project: &Project, version: &Version) -> String {
     let file = project.file.display();
     let step = match project.entry() {
-        Some(_) => format!("Replace the {PACKAGE} entry of {file} with this one, which has no `version`"),
+        Some(_) => format!("Replace the {PACKAGE} entry of {file} with this"),
         None if project.has_plugins() => format!("Merge this into `plugins` of {file}"),
         None => format!("Add this to {file}"),
     };
     let block = match project.file.extension().is_some_and(|extension| extension == "json") {
-        true => format!("\"plugins\": {}", project_file::plugins(&folder(version))),
-        false => project_file::yaml_block(&folder(version)),
+        true => format!("\"plugins\": {}", block(project, version).json()),
+        false => block(project, version).yaml(),
     };
     format!("{step}:\n\n{block}")
 }

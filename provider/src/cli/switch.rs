@@ -20,7 +20,7 @@ pub(super) struct Arguments {
     /// A stack to lock; repeatable [default: the selected stack]
     #[arg(long = "stack", short, value_name = "NAME")]
     stacks: Vec<String>,
-    /// The version of the aws-native SDK, such as 1.84.0 [default: the version in the state]
+    /// The version of the aws-native SDK, such as 1.84.0 [default: the version in the state, or for YAML this binary's]
     #[arg(long = "as", value_name = "VERSION", value_parser = parse_version)]
     version: Option<Version>,
     /// Do not set the lock, which makes the Go provider fail wherever Pulumi would still use it
@@ -101,7 +101,7 @@ impl Plan {
 
         let sdk = match requested.cloned().or_else(|| project.declared_version()) {
             Some(version) => version,
-            None => deployed_version(stacks)?,
+            None => deployed_version(project, stacks)?,
         };
         let version = project_install::folder_version(project, &[sdk])?;
         if project_install::is_selected(project, &version) {
@@ -110,7 +110,7 @@ impl Plan {
 
         let file = project.file.display();
         let source = fs::read_to_string(&project.file).with_context(|| format!("failed to read {file}"))?;
-        let Some(text) = project_file::appendix(&source, &project_install::folder(&version)) else {
+        let Some(text) = project_file::appendix(&source, &project_install::block(project, &version)) else {
             bail!(
                 "the `plugins` block cannot be appended, because the project file has that key already, is not YAML in \
                  block style, or ends with `...` or inside a `|` or `>` value.\n{}\n\nThen run this command again.",
@@ -143,11 +143,13 @@ impl Plan {
     }
 }
 
-fn deployed_version(stacks: &[Stack]) -> Result<Version> {
+fn deployed_version(project: &Project, stacks: &[Stack]) -> Result<Version> {
     let states = stacks.iter().filter_map(|stack| stack.state.as_ref().ok());
     let versions: BTreeSet<_> = states.flat_map(|state| state.versions()).collect();
     let found = match Vec::from_iter(versions)[..] {
         [version] => return old_sdk::of_version(version).map_or_else(|| Ok(version.clone()), |it| Err(anyhow!(it))),
+        // A YAML program has no SDK.
+        [] if project.is_yaml() => return Ok(VERSION.parse()?),
         [] => "no version".to_owned(),
         ref several => {
             format!("the versions {}", Vec::from_iter(several.iter().map(ToString::to_string)).join(", "))
@@ -155,7 +157,7 @@ fn deployed_version(stacks: &[Stack]) -> Result<Version> {
     };
     bail!(
         "the state has {found} of the {PACKAGE} SDK; add `--as VERSION` with the program's version, which \
-         `pulumi about` lists, or `--as {VERSION}` for a YAML program"
+         `pulumi about` lists"
     )
 }
 

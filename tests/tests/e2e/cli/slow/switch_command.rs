@@ -77,9 +77,33 @@ fn switch_leaves_the_stack_pending_until_an_up_and_can_be_repeated() {
 }
 
 #[test]
+fn yaml_project_without_versions_needs_no_flag_and_keeps_every_version_from_the_go_provider() {
+    let (project, own) = (Project::new(), env!("CARGO_PKG_VERSION"));
+    project
+        .sandbox
+        .write_program("name: pinned\nruntime: yaml\nresources: {new: {type: 'aws-native:sqs:Queue'}}\n")
+        .unwrap();
+    project.sandbox.use_plugin("1.84.0", "/bin/false".as_ref()).unwrap();
+    let report = project.run(&["switch"], 0);
+    assert_contains(&report, &["for programs that request any version: this provider"]);
+    let switched = project.read("Pulumi.yaml");
+    assert_contains(&switched, &[&format!("      version: {own}+pinned #")]);
+    project.sandbox.up().unwrap();
+
+    // A resource that later requests a version.
+    let versioned = "resources: {old: {type: 'aws-native:sqs:Queue', options: {version: 1.84.0}}, ";
+    project.sandbox.write_program(&switched.replace("resources: {", versioned)).unwrap();
+    project.sandbox.up().unwrap();
+    assert_contains(&project.run(&["doctor", "--strict"], 0), &["any version: this provider", "lock         locked"]);
+    assert_contains(&project.run(&["switch"], 0), &["already selects this provider"]);
+}
+
+#[test]
 fn version_must_be_certain_and_every_stack_readable() {
     let project = Project::new();
+    project.sandbox.write_program("name: pinned\nruntime: python\n").unwrap();
     assert_contains(&project.run(&["switch"], 1), &["nothing was changed", "no version", "`--as VERSION`"]);
+    project.sandbox.write_program(PROGRAM).unwrap();
 
     project.sandbox.succeed(&["stack", "init", "prod", "--no-select"]).unwrap();
     project.import_providers("dev", &[deployed("1.84.0")]);
