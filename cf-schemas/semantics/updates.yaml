@@ -519,6 +519,11 @@ unchangeable:
     source: the same operation as for AWS::DynamoDB::Table
     evidence: inferred
   - type: AWS::DynamoDB::Table
+    paths: [KeySchema]
+    advice: revert the change, or declare a second resource with another name, and copy the data
+    source: DynamoDB API reference, UpdateTable
+    evidence: inferred
+  - type: AWS::DynamoDB::Table
     paths: [TimeToLiveSpecification/AttributeName]
     when: TimeToLiveSpecification/Enabled
     is: ["true"]

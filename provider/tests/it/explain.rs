@@ -163,8 +163,9 @@ fn closed_pipe_is_not_an_error() {
 fn replacement_distinguishes_nested_conditional_and_rejected_changes() {
     check("glue:Database", &["REPLACEMENT", "- in `databaseInput`: `name`"]);
     check("ec2:Vpc", &["REPLACEMENT", "- `cidrBlock`", "use `replaceOnChanges`:", "- `instanceTenancy`"]);
-    let table = check("dynamodb:Table", &["REPLACEMENT", "these inputs, declare a second resource", "- `keySchema`"]);
-    assert!(!table.contains("replaceOnChanges"), "{table}");
+    let key = check("kms:Key", &["REPLACEMENT", "these inputs, declare a second resource", "- `keySpec`"]);
+    let table = check("dynamodb:Table", &["REPLACEMENT", "AWS rejects any change", "- `keySchema`"]);
+    assert!(![key, table].concat().contains("replaceOnChanges"));
     check("connect:User", &["REPLACEMENT", "AWS rejects any change", "- `password`"]);
 }
 

@@ -83,7 +83,8 @@ async fn changed_key_of_a_table_is_never_advised_a_forced_replacement() {
     let live = json!({"KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}]});
     let mut table = Deployment::new(History::Created, "dynamodb:Table", &keys("id"), &live).await;
     let diff = table.diff(&keys("order"));
-    assert!(diff.replaces.is_empty() && diff.warnings.concat().contains("AWS may reject the change of keySchema"));
+    assert!(diff.replaces.is_empty() && diff.warnings.concat().contains("keySchema"));
+    assert!(!diff.warnings.concat().contains("sometimes"), "{:?}", diff.warnings);
 
     table.refuse("NotUpdatable", "KeySchema cannot be updated");
     let error = format!("{:?}", table.update(&keys("order")).await.unwrap_err());

@@ -58,10 +58,7 @@ fn planned_replacement_names_the_data_and_a_new_key_advises_none() {
     let mut rekeyed = table("orders");
     rekeyed["properties"]["keySchema"][0]["attributeName"] = json!("key");
     let output = stack.run(&json!({"orders": rekeyed}), &["preview"], true);
-    assert_contains(
-        &output,
-        &["AWS may reject the change", "declare a second resource with another name, and copy the data"],
-    );
+    assert_contains(&output, &["keySchema", "declare a second resource with another name, and copy the data"]);
 }
 
 #[test]
