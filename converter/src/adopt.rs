@@ -111,11 +111,16 @@ pub(crate) async fn convert(
     project: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Project> {
-    let Source { client, mut deployed, stack, survey, program, running, mut adoption } =
+    let Source { client, mut deployed, stack, survey, mut program, running, mut adoption } =
         load(request, diagnostics).await?;
 
     let options = Options { project: project.to_owned(), running: Some(running) };
     let earlier = out.and_then(|out| crate::load::text_in(out, report::FILE));
+    // A stack that was adopted by a program without a guard has none in its state, so one would block it.
+    let is_repeated = earlier.as_ref().is_some_and(|text| report::is_about(text, &deployed.description.id));
+    if !is_repeated || out.is_some_and(guard::is_declared_in) {
+        guard::add(&mut program.template);
+    }
     let earlier = earlier.map(|text| report::earlier_keys(&text, &adoption.entries)).unwrap_or_default();
     let mut record = earlier.resolve(&program, &options, &adoption.withheld);
     let (mut files, keys) = withheld::translate(&program, options, &adoption.withheld, &mut record, diagnostics);
@@ -171,7 +176,7 @@ pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) ->
         let (_, keys) = withheld::translate(&program, options, all, &mut record.clone(), &mut Diagnostics::default());
         config = config::values(all, &config::parameters(&stack, &deployed, &adoption.unknowns), &record, &keys);
     }
-    Some(Imports { resources: adoption.imports, config })
+    Some(Imports { resources: adoption.imports.into_iter().chain(guard::of_project()).collect(), config })
 }
 
 async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source> {
@@ -199,8 +204,7 @@ async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source
     let mut tags = deployed.description.tags.clone();
     // Service Catalog and other services tag stacks under this prefix, which no user may write.
     tags.retain(|key, _| !key.starts_with("aws:"));
-    let (mut program, adoption) = reconcile::run((&stack, &deployed, &survey), &exports, &mut tags);
-    guard::add(&mut program.template);
+    let (program, adoption) = reconcile::run((&stack, &deployed, &survey), &exports, &mut tags);
 
     let notification_arns = deployed.description.notification_arns.clone();
     let running = RunningStack { region: session.region, tags, notification_arns, ..RunningStack::default() };

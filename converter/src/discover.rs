@@ -15,7 +15,7 @@
 //! | `reasons`, `verdicts` | the owners of one resource; what is left out |
 //! | `names`, `defaults`, `derived`, `expressible`, `inputs` | the name and the inputs of a declaration |
 //! | `config`, `cycles`, `guard`, `scalers`, `program` | the program |
-//! | `manifest`, `declared`, `own_stacks` | `discovery.json`; what the program still declares; what its stacks manage |
+//! | `manifest`, `own_stacks` | `discovery.json`; what the program still declares; what its stacks manage |
 //! | `imports` | the imports |
 //! | `coverage`, `report` | how far each type was searched; the table, the JSON and the warnings |
 
@@ -27,7 +27,6 @@ mod conditions;
 mod config;
 mod coverage;
 mod cycles;
-mod declared;
 mod defaults;
 mod derived;
 mod evidence;
@@ -69,7 +68,7 @@ use std::path::Path;
 use std::pin::pin;
 use std::time::Duration;
 
-pub(crate) use imports::{adoption_guard, guards_only, imports};
+pub(crate) use imports::{guards_only, imports};
 use indicatif::ProgressBar;
 use provider::aws::Inventory;
 pub(crate) use selection::Filters;

@@ -1,5 +1,6 @@
 //! Reads a template file, with the local templates of its nested stacks.
 
+pub(crate) mod declared;
 mod file;
 mod program;
 mod sam;
@@ -9,7 +10,6 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 pub(crate) use file::{find_template, project_directory, text_in, text_in_project};
-pub(crate) use program::visit_sources;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Location, error};
 use crate::document::{self, Kind, Node};

@@ -74,11 +74,7 @@ impl Converter for Service {
             diagnostics.check(filters.require(discover))?;
             diagnostics.check(engine::require_supplied_state(&request))?;
             let Imports { resources, config } = match stack {
-                Some(stack) => {
-                    let mut imports = adopt::imports(&adopt::Request { stack, region, profile }, diagnostics).await?;
-                    imports.resources.extend(discover::adoption_guard());
-                    imports
-                }
+                Some(stack) => adopt::imports(&adopt::Request { stack, region, profile }, diagnostics).await?,
                 None if new_stack => return diagnostics.check(discover::guards_only()),
                 None => {
                     let request = discover::Request { filters, region, profile };

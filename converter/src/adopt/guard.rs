@@ -1,19 +1,30 @@
 //! Declares and imports an [import guard](crate::translate::guard).
 
 use std::collections::HashSet;
+use std::path::Path;
 
 use provider::adopted::Adopted;
 use value::Map;
 
 use super::Import;
 use crate::diagnostic::Location;
+use crate::load;
 use crate::template::{Resource, Template};
 use crate::translate::CUSTOM_RESOURCE;
 use crate::translate::guard::{ID, INPUTS, PROPERTIES, TYPE};
 
 /// The guard of an adoption. The provider chooses its error by this name.
-pub(crate) const NAME: &str = "importTheStackFirst";
+const NAME: &str = "importTheStackFirst";
 const COMMENT: &str = "Until `pulumi import` has added this guard, it fails `pulumi up`, which would create the resources again. It creates no AWS resource. The first `pulumi up` shows `~protect` for it, and lifts the protection that the import adds.";
+
+pub(super) fn is_declared_in(directory: &Path) -> bool {
+    load::declared::any(directory, |name| name == NAME)
+}
+
+/// Returns the import of the guard if the current project declares it. Any other would stay in the state, protected.
+pub(crate) fn of_project() -> Option<Import> {
+    import(NAME.to_owned(), Map::new()).filter(|_| load::project_directory().is_some_and(|it| is_declared_in(&it)))
+}
 
 /// Makes the resources and components of a root template wait for a guard.
 pub(super) fn add(template: &mut Template) {

@@ -69,7 +69,7 @@ pub(super) fn files(
     import.extend(profile.map(|profile| format!(" --profile {}", quote(profile))));
     diagnostics.conclude(warning(
         &root.template.at,
-        "`pulumi up` fails until you import the resources",
+        "the resources must be imported before the first `pulumi up`",
         format!("replace STACK with the name of your Pulumi stack, and run `{IMPORT_COMMAND} {import}`"),
     ));
 

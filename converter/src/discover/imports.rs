@@ -3,23 +3,23 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::Path;
 
-use value::Map;
-
 use super::manifest::{Entry, FILE, Manifest};
 use super::own_stacks::OwnStacks;
 use super::program::{Builder, Program};
 use super::report::{count, examples};
-use super::{Discovery, Request, declared, guard, require_owners, search_for};
+use super::{Discovery, Request, guard, require_owners, search_for};
 use crate::adopt::{self, Import, Imports};
 use crate::commands;
 use crate::diagnostic::{Diagnostic, Diagnostics, error, warning};
-use crate::load;
+use crate::load::{self, declared};
 use crate::withheld::{self, Values, Withheld};
 
 /// Fails if a converted program has lost its manifest, because only that has the id behind each of its names.
 fn manifest() -> Result<Option<Manifest>, Diagnostic> {
     let manifest = load::text_in_project(FILE).map(|text| Manifest::parse(&text)).transpose()?;
-    if manifest.is_none() && declared::any(|name| guard::number(name).is_some()) {
+    if manifest.is_none()
+        && load::project_directory().is_some_and(|it| declared::any(&it, |name| guard::number(name).is_some()))
+    {
         let message = format!("the program has an import guard, but {FILE}, which lists its resources, is missing");
         let help = "restore the file beside Pulumi.yaml, or overwrite the program with `pulumi convert --from \
                     cloudformation --language LANGUAGE --out . -- --force --discover` and its filters";
@@ -62,14 +62,9 @@ pub(crate) async fn imports(request: &Request, target: Option<&str>, diagnostics
 /// Returns the imports that let another stack of the program create its own resources.
 pub(crate) fn guards_only() -> Result<Vec<Import>, Diagnostic> {
     let discovered = manifest()?.map(|it| guards(&it, &[])).unwrap_or_default();
-    let guards = Some(Vec::from_iter(discovered.into_iter().chain(adoption_guard()))).filter(|it| !it.is_empty());
+    let guards =
+        Some(Vec::from_iter(discovered.into_iter().chain(adopt::guard::of_project()))).filter(|it| !it.is_empty());
     guards.ok_or_else(|| error(None, "this project has no import guard", "run `pulumi up` without an import"))
-}
-
-/// Returns the guard of an adoption if the program declares it. Any other would stay in the state, protected.
-pub(crate) fn adoption_guard() -> Option<Import> {
-    let name = adopt::guard::NAME;
-    adopt::guard::import(name.to_owned(), Map::new()).filter(|_| declared::any(|declared| declared == name))
 }
 
 /// Returns the guards that the program declares.

@@ -80,7 +80,7 @@ impl Manifest {
 
     /// Returns the names of the resources that the user has not removed from the program in `directory`.
     pub fn declared_in(&self, directory: &Path) -> HashSet<&str> {
-        super::declared::among(&self.resources.iter().map(|entry| entry.name.as_str()).collect(), directory)
+        crate::load::declared::among(&self.resources.iter().map(|entry| entry.name.as_str()).collect(), directory)
     }
 
     pub fn import_command(&self) -> String {

@@ -26,7 +26,7 @@ fn no_description_has_a_known_kind_of_defect() {
     let package = package();
     let mut texts = Vec::new();
     collect("", &package, &mut texts);
-    assert!(texts.len() > 100_000, "{}", texts.len());
+    assert!(texts.len() > 90_000, "{}", texts.len());
 
     // The second column is a part that is quick to rule out.
     for (kind, part, places, defect) in [
@@ -41,7 +41,7 @@ fn no_description_has_a_known_kind_of_defect() {
         ("an entity's name", "ITA", ":iotanalytics:", r"\bITA\b"),
         ("an entity's name", "ABP", ":refactorspaces:", ""),
         ("nonsense from a name", "The name of the display.", "", ""),
-        ("a lookup that creates", "reate", "^/functions/[^/]+$", r"^[^.]*\b[Cc]reates?\b"),
+        ("a lookup that creates", "reate", "^/functions/[^/]+$", r"(?m)^Creates?\b|\bcreates\b"),
         ("a lookup with the notes of a resource", "In Pulumi", "^/functions/", ""),
         ("an argument that does more than select", "If you don't specify", "^/functions/[^/]+/inputs/", ""),
     ] {

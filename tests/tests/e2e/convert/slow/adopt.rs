@@ -253,7 +253,7 @@ fn stack_is_adopted_without_a_write() {
     }
 
     account.assert_first_up_changes_nothing();
-    let state = account.sandbox.state().unwrap();
+    let state = without_guards(account.sandbox.state().unwrap());
     let retained: Vec<_> = state.iter().filter(|it| it["retainOnDelete"] == true).map(|it| &it["id"]).collect();
     assert_eq!(retained, ["shop-Logs-1AB"]);
 }

@@ -3,22 +3,22 @@
 use std::collections::HashSet;
 use std::path::Path;
 
+use super::program::visit_sources;
+
 /// Returns those of `names` that the program in `directory` declares. If it seems to declare none, its source is elsewhere,
 /// and all count.
-pub(super) fn among<'n>(names: &HashSet<&'n str>, directory: &Path) -> HashSet<&'n str> {
+pub(crate) fn among<'n>(names: &HashSet<&'n str>, directory: &Path) -> HashSet<&'n str> {
     let mut declared = HashSet::new();
-    crate::load::visit_sources(directory, &mut |text| {
+    visit_sources(directory, &mut |text| {
         declared.extend(candidates(text).filter_map(|name| names.get(name).copied()));
     });
     if declared.is_empty() { names.clone() } else { declared }
 }
 
-/// Whether the program of the current project declares a name that passes `test`.
-pub(super) fn any(test: impl Fn(&str) -> bool) -> bool {
+/// Whether the program in `directory` declares a name that passes `test`.
+pub(crate) fn any(directory: &Path, test: impl Fn(&str) -> bool) -> bool {
     let mut is_declared = false;
-    if let Some(directory) = crate::load::project_directory() {
-        crate::load::visit_sources(&directory, &mut |text| is_declared |= candidates(text).any(&test));
-    }
+    visit_sources(directory, &mut |text| is_declared |= candidates(text).any(&test));
     is_declared
 }
 
