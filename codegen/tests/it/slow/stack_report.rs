@@ -142,7 +142,7 @@ fn each_kind_of_change_that_affects_the_stack_is_listed() {
             of_lock("Code", json!({"pattern": "^\\d+$"})),
             r"code: pattern or rule changed, pattern ^\w+$ → pattern ^\d+$",
         ),
-        (property("Foods", json!({"insertionOrder": false})), " foods: comparison changed, none → unordered"),
+        (property("Foods", json!({"insertionOrder": false})), " foods: comparison changed, exact → unordered"),
         (property("CageName", json!({"maxLength": 40})), ": generated name changed"),
         (json!({"tagging": {"taggable": false}}), ": tagging changed"),
         (json!({"tagging": {"tagProperty": "/properties/Lock/Tags"}}), ": tag style lost"),
@@ -181,6 +181,22 @@ fn change_that_the_stack_lacks_or_meets_is_only_counted() {
         assert!(report.contains(expected), "{patch}: {report}");
         assert!(checkout.run(&["--fail-on", "breaking,deployment"]).0, "{patch}");
     }
+}
+
+#[test]
+fn change_of_a_resource_is_not_that_of_a_nested_type_with_its_token() {
+    let (checkout, root) = (Checkout(TempDir::new().unwrap()), |it: &Checkout| it.0.path().to_owned());
+    fs::create_dir_all(root(&checkout).join("cf-schemas/overlays")).unwrap();
+    let pin_lock = |limit: u32| {
+        let mut lock: Value = crate::checkout::schema("AWS::Zoo::CageLock", "Code").parse().unwrap();
+        lock["properties"]["Code"]["maxLength"] = limit.into();
+        pin(&root(&checkout), &[("a.json", &cage().to_string()), ("b.json", &lock.to_string())]);
+    };
+    pin_lock(20);
+    assert!(run(&root(&checkout), &["accept"]).0);
+    pin_lock(2);
+    checkout.export(export([entry("lions")]).as_bytes());
+    assert!(checkout.run(&[]).1.contains(UNAFFECTED));
 }
 
 #[test]

@@ -135,6 +135,10 @@ impl Candidate<'_> {
     /// Returns `None` if the change does not concern the resource.
     fn verdict(&self, inputs: &Inputs<'_>, outputs: &Value) -> Option<Verdict> {
         let entry = self.entry;
+        // A nested type can have the token of a resource, as `ec2:SecurityGroupIngress` does.
+        if !inputs.is_of(&entry.token) && !can_be_of_type(entry) {
+            return None;
+        }
         let (scope, Some(path)) = (scope(entry), entry.path.as_deref()) else {
             return match scope(entry) {
                 Scope::Code => None,
@@ -167,6 +171,13 @@ impl Candidate<'_> {
             Scope::Set | Scope::Omitted => parents.into_iter().filter_map(in_parent).max(),
         }
     }
+}
+
+fn can_be_of_type(entry: &Entry) -> bool {
+    let Category::Api(kind) = entry.kind else { return false };
+    let members = [Kind::PropertyRemoved, Kind::PropertyRenamed, Kind::PropertyRedirected, Kind::Retyped];
+    members.contains(&kind)
+        || matches!(kind, Kind::RequiredPropertyAdded | Kind::NewlyRequired | Kind::MemberRemoved | Kind::TypeReplaced)
 }
 
 fn scope(entry: &Entry) -> Scope {

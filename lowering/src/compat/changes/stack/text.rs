@@ -12,6 +12,8 @@ use crate::package::text::visible;
 /// The most resources that one line names.
 const MAX_NAMES: usize = 3;
 
+const TRANSFORM: &str = "by a rule of AWS";
+
 const HEADINGS: [&str; 4] = [
     "Can replace a resource, or stop managing it",
     "Needs a change to the program",
@@ -63,13 +65,28 @@ impl Finding {
         line.extend((!place.is_empty()).then(|| format!(" {place}")));
 
         let _ = write!(line, ": {}", entry.label());
-        let _ = match (&entry.before, &entry.after) {
+        let values = [&entry.before, &entry.after].map(|value| match entry.kind {
+            Category::Deployment(DeploymentKind::ComparisonChanged) => value.as_deref().map(comparison),
+            _ => value.as_deref(),
+        });
+        let _ = match values.into() {
+            (Some(TRANSFORM), Some(TRANSFORM)) => write!(line, ", by another of AWS's rules"),
             (Some(before), Some(after)) => write!(line, ", {before} → {after}"),
             (Some(before), None) => write!(line, ", was {before}"),
             (None, Some(after)) => write!(line, ", {after}"),
             (None, None) => Ok(()),
         };
         visible(&line).into_owned()
+    }
+}
+
+/// Puts a stored fact about comparison into words.
+fn comparison(fact: &str) -> &str {
+    match fact {
+        "none" => "exact",
+        "equality CaseInsensitive" => "without case",
+        _ if fact.starts_with("transform ") => TRANSFORM,
+        _ => fact,
     }
 }
 
