@@ -115,7 +115,7 @@ impl<'a> Translator<'a> {
     /// Returns the key or index of a lookup that CloudFormation fails unless `is_valid`, whereas TypeScript would
     /// continue with `undefined`. Under a condition, or with an output, the check must stay in its place.
     pub(super) fn checked_key(&mut self, subject: &str, key: Term, is_valid: Term, note: &str) -> Term {
-        let stop = Term::placeholder(&format!("{PREFIX}{note}"));
+        let stop = stop(note);
         if self.guards > 0 || self.has_output(&is_valid) {
             return Term::choice(is_valid, key, stop);
         }
@@ -150,10 +150,15 @@ impl<'a> Translator<'a> {
 
     fn check(&mut self, variable: &str, value: &Term, known: Vec<Term>, note: &str) -> Declaration {
         let test = is_one_of(value, known);
-        let check = Term::choice(test, Term::Boolean(true), Term::placeholder(&format!("{PREFIX}{note}")));
+        let check = Term::choice(test, Term::Boolean(true), stop(note));
         let name = self.names.add(&format!("{variable} is valid"), "Check");
         Declaration { comments: Vec::new(), body: Body::Local(name, check) }
     }
+}
+
+/// A value that fails the program, in a place that needs no edit.
+pub(super) fn stop(note: &str) -> Term {
+    Term::placeholder(&format!("{PREFIX}{note}"))
 }
 
 pub(super) fn is_one_of(value: &Term, known: impl IntoIterator<Item = Term>) -> Term {

@@ -68,8 +68,9 @@ impl<'a> Translator<'a> {
                     self.parameters.entry(name).and_modify(|variable| variable.is_used = true);
                 }
             });
+            let subject = output.to_string().replace("${", "").replace('}', "");
             let message =
-                format!("a resource's condition compares `{output}`, which is not known when the program starts");
+                format!("a resource's condition compares `{subject}`, which is not known when the program starts");
             let placeholder = self.placeholder(&output.at, message, "compare plain config instead");
             // The comparison gives the placeholder a type, without which the resource would be a list.
             return Term::Operation(Operator::Equal, vec![placeholder, Term::Boolean(true)]);

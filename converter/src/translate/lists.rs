@@ -8,6 +8,7 @@
 //! | with a null that is data | `c ? [null, b] : [null]` | a filter would drop it |
 //! | any other | `[for item in [a, c ? b : null] : item if item != null]` | |
 
+use super::checks;
 use super::program::Translator;
 use super::shape::Shape;
 use crate::document::BYTES_PER_NODE;
@@ -61,12 +62,33 @@ impl<'a> Translator<'a> {
 
     /// Replaces the null branches of an input. The TypeScript SDK accepts `any` there, but not `null`.
     pub(super) fn optional(&mut self, term: Term) -> Term {
+        let term = self.without_casts(term, false);
         if !has_null_branch(&term) {
             return term;
         }
         let lookup = Term::Call("lookup", vec![Term::Object(Vec::new()), Term::string(""), Term::Null]);
         let no_value = self.share_constant("noValue", lookup);
         term.in_branches(&|branch| if branch == Term::Null { no_value.clone() } else { branch })
+    }
+
+    /// Hides the type of a choice that waits for an output, if its branches differ in type or if it fills an enum.
+    ///
+    /// The generators would cast its result, which turns no value into `0` or `"null"`, and `true` into `false`. They
+    /// cast neither a collection nor an untyped value, and only a `try` that ends in a placeholder is untyped.
+    pub(super) fn without_casts(&self, term: Term, is_enum: bool) -> Term {
+        let Term::Choice(operands) = term else { return term };
+        let [condition, then, otherwise] = *operands;
+        if !self.has_output(&condition) {
+            return Term::choice(condition, self.without_casts(then, is_enum), self.without_casts(otherwise, is_enum));
+        }
+        let term = Term::choice(condition, then, otherwise);
+        let is_boolean = |it: &Term| matches!(it, Term::Boolean(_) | Term::Operation(..) | Term::Not(_));
+        let is_mixed = has_branch(&term, &is_boolean) && has_branch(&term, &|it| !is_boolean(it));
+        let is_collection = has_branch(&term, &|it| matches!(it, Term::List(_) | Term::Object(_) | Term::Present(_)));
+        if is_collection || !(is_enum || is_mixed || has_null_branch(&term)) {
+            return term;
+        }
+        Term::Call("try", vec![term, checks::stop("a conditional value is undefined")])
     }
 }
 
@@ -122,8 +144,12 @@ fn assume(items: &[Term], condition: &Term, branch: usize) -> Vec<Term> {
 }
 
 fn has_null_branch(term: &Term) -> bool {
+    has_branch(term, &|branch| *branch == Term::Null)
+}
+
+fn has_branch(term: &Term, test: &dyn Fn(&Term) -> bool) -> bool {
     match term {
-        Term::Choice(operands) => operands[1..].iter().any(has_null_branch),
-        _ => *term == Term::Null,
+        Term::Choice(operands) => operands[1..].iter().any(|branch| has_branch(branch, test)),
+        _ => test(term),
     }
 }

@@ -161,6 +161,7 @@ impl<'a> Translator<'a> {
             let shape = property.ty().into();
             let term = if property.required() { self.required(value, &shape) } else { self.value(value, &shape) };
             let term = if lacks_properties(property.ty()) { term.in_branches(&untyped) } else { term };
+            let term = self.without_casts(term, matches!(property.ty(), Type::Enum(_)));
             terms.extend(
                 (!matches!(term, Term::Null | Term::JsonNull))
                     .then(|| (property.name().to_owned(), self.optional(term))),

@@ -56,9 +56,7 @@ impl Translator<'_> {
             }
         }
 
-        let rejects_config =
-            matches!(arguments.as_slice(), [Expression::String(note)] if note.starts_with(INVALID_CONFIG));
-        if name == "notImplemented" && !rejects_config {
+        if name == "notImplemented" && !rejects_config(call) {
             let placeholder =
                 warning(self.span(call), "the source has a placeholder, which fails when the program runs");
             self.request.diagnostics.report(placeholder.help("replace `fn::pulumi:notImplemented` with a value"));
@@ -102,6 +100,10 @@ impl Translator<'_> {
             ("getOutput", [stack, key]) => self.read_key(stack, Some("outputs"), key, call)?,
             ("can", [attempt]) => Term::call("pulumi:can", self.attempt(attempt, &Ty::Any)?, Kind::Boolean),
             ("try", [only]) => self.expr(only, expected)?,
+            // That fallback fails too, and the attempt's own error says more.
+            ("try", [attempt, Expression::FuncCall(fallback)]) if rejects_config(fallback) => {
+                self.expr(attempt, expected)?
+            }
             ("try", [attempts @ .., last]) => {
                 let mut terms = attempts.iter().map(|it| self.attempt(it, expected)).collect::<Result<Vec<_>>>()?;
                 terms.push(self.in_place(|it| it.expr(last, expected))?);
@@ -178,4 +180,10 @@ impl Translator<'_> {
 
 fn select(index: i64, list: Term) -> Term {
     Term::call("select", Term::list([Term::number(index as f64), list]), Kind::Unknown)
+}
+
+/// Whether a call is a `notImplemented` that rejects a value, instead of marking a place to edit.
+fn rejects_config(call: &FuncCall) -> bool {
+    let has_note = matches!(call.args.get(0), Some(Expression::String(note)) if note.starts_with(INVALID_CONFIG));
+    has_note && call.name.name.as_str() == "notImplemented"
 }

@@ -7,7 +7,7 @@ const IS_PROD: &str = "!Equals [!Ref Mode, prod]";
 const HAS_MODE: &str = "!Not [!Equals [!Ref Mode, '']]";
 const CONDITIONAL: &str = "Queue: {Type: 'AWS::SQS::Queue', Condition: Holds}";
 const CHOOSING: &str = "Queue: {Type: 'AWS::SQS::Queue', Properties: {DelaySeconds: !If [Holds, 1, 2]}}";
-const STOP: &str = r#"notImplemented("a resource's condition compares ` {Mode}`, which is not known"#;
+const STOP: &str = r#"notImplemented("a resource's condition compares `Mode`, which is not known"#;
 
 fn instance(name: &str, mode: &str) -> String {
     format!(
@@ -82,6 +82,28 @@ fn ssm_parameter_decides_a_property_but_not_a_resource_or_its_policy() {
     check(&template(CONDITIONAL), &[STOP], &["compare plain config instead"]);
     let retained = "Queue: {Type: 'AWS::SQS::Queue', DeletionPolicy: !If [Holds, Retain, Delete]}";
     check(&template(retained), &["retainOnDelete = true"], &["does not read it", "always retained"]);
+}
+
+#[test]
+fn choice_by_an_output_is_untyped_where_the_generators_would_cast_it() {
+    for (resource_type, property, choice, expected) in [
+        ("SQS::Queue", "DelaySeconds", "0, !Ref AWS::NoValue", "? 0 : null, notImplemented("),
+        ("SQS::Queue", "FifoQueue", "!Ref AWS::NoValue, true", "? null : true, notImplemented("),
+        ("SQS::Queue", "FifoQueue", "true, false", r#"fifoQueue = modeParameter.value == "prod" ? true : false"#),
+        ("SQS::Queue", "Tags", "[], !Ref AWS::NoValue", r#"tags = modeParameter.value == "prod" ? [] : noValue"#),
+        (
+            "Logs::LogGroup",
+            "LogGroupClass",
+            "STANDARD, DELIVERY",
+            r#"logGroupClass = try(modeParameter.value == "prod" ?"#,
+        ),
+    ] {
+        let resource =
+            format!("It: {{Type: 'AWS::{resource_type}', Properties: {{{property}: !If [Holds, {choice}]}}}}");
+        check(&with_ssm_parameter(&format!("Holds: {IS_PROD}"), &resource), &[expected], &[]);
+    }
+    let plain = child("c.yaml", IS_PROD, &CHOOSING.replace('2', "!Ref AWS::NoValue"));
+    assert_has(&component(&["prod"], &plain), &["delaySeconds = holds ? 1 : noValue"]);
 }
 
 #[test]
