@@ -197,6 +197,7 @@ lint: generate ## Check formatting and run the linters
 generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [STACK=FILE] [SOURCE=aws|PATH] [ADD=PATH] [REGIONS=a,b] [STRICT=1]
 # The prefix names a Cargo profile, so that the generator shares its dependencies with the programs that are built next.
 generate release-generate provider-generate:
+	@$(if $(STACK_FILE),test -f "$(STACK_FILE)" || { echo "$(CURDIR) has no file $(STACK_FILE); give STACK its absolute path" >&2; exit 1; })
 	@$(CARGO) fetch --quiet --target host-tuple
 	@$(if $(GENERATOR_PROFILE),$(CARGO) build $(QUIET) $(SHIPPED) --profile $(GENERATOR_PROFILE),$(BUILD)) --bin pulumi-gen-aws-native
 	@$(GENERATOR) generate $(GENERATE_FLAGS)

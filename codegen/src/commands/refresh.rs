@@ -53,7 +53,7 @@ fn require_accepted(workspace: &Workspace, current: &Lock, next: &Lock) -> Resul
         bail!(
             "{} {} is pinned but not accepted, so the pins are unchanged: another version could drop a type that you \
              have deployed with it\n  next step: run `make accept`; if nothing uses that version, run `git checkout -- \
-             cf-schemas generated/Cargo.toml scripts/service-names.txt` instead",
+             cf-schemas codegen/compat generated/Cargo.toml scripts/service-names.txt` instead",
             current.package,
             current.version
         );

@@ -174,7 +174,7 @@ fn pin_that_is_not_accepted_does_not_move() {
     {
         fixture.write(&format!("cf-schemas/semantics/{file}.yaml"), text);
     }
-    assert!(fixture.succeed(LATEST).contains("set `protect` on each that you deploy: AWS::Some::Vault\n"));
+    assert!(fixture.succeed(LATEST).contains("set `protect` on each that you deploy:\n  AWS::Some::Vault\n"));
 
     let third = ["generate", "--schemas", "3.0"];
     fixture.fail(&third, "some 2.0 is pinned but not accepted");

@@ -157,7 +157,7 @@ fn each_kind_of_change_that_affects_the_stack_is_listed() {
 #[test]
 fn change_that_the_stack_lacks_or_meets_is_only_counted() {
     let checkout = Checkout::new();
-    let (met, unchecked) = ("Your values meet 1 changed constraint.", "Not checked: lookups");
+    let (met, unchecked) = ("Your values satisfy 1 changed constraint.", "Not checked: lookups");
     for (patch, expected) in [
         (
             json!({"createOnlyProperties": ["/properties/CageName", "/properties/Unset", "/properties/Lock/Code"]}),

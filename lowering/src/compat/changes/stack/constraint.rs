@@ -79,8 +79,8 @@ impl Constraint {
         };
         let limit = self.operand.as_f64().filter(|_| constraints::LIMITS.contains(&self.keyword.as_str()))?;
         Some(size.is_none_or(|size| {
-            !constraints::is_stricter(&self.keyword, limit, size)
-                && !(self.keyword.starts_with("exclusive") && size == limit)
+            let is_excluded = self.keyword.starts_with("exclusive") && size == limit;
+            !is_excluded && !constraints::is_stricter(&self.keyword, limit, size)
         }))
     }
 }

@@ -35,7 +35,7 @@ impl StackReport {
         text += if self.changes.is_empty() { "\nNo listed change affects this stack.\n\n" } else { "\n\n" };
 
         if self.met > 0 {
-            let _ = writeln!(text, "Your values meet {}.", counted(self.met, "changed constraint", ""));
+            let _ = writeln!(text, "Your values satisfy {}.", counted(self.met, "changed constraint", ""));
         }
         let unchecked = [
             (self.unchecked_rules, "changed rule", " about types or combinations"),
