@@ -120,6 +120,8 @@ def switch_row(ours: Path, peer: Path, endpoint: str, cleanup: ExitStack, runs: 
         cache.mkdir(parents=True)
         shutil.copy(peer / PROVIDER, cache)
         stack.environment |= {"PULUMI_HOME": str(work / "home"), "PATH": f"{TOOLS}{os.pathsep}{stack.environment['PATH']}"}
+        # The selected stack is recorded in the Pulumi home.
+        stack.pulumi("stack", "select", "dev")
         stack.pulumi("up", "--yes", "--skip-preview")
         stacks.append(stack)
     switched = stacks[0]
