@@ -1,9 +1,6 @@
-//! Extracts resource schemas from a file, in the encodings and wrappers that AWS's tools and shells produce.
-
-use std::borrow::Cow;
+//! Extracts resource schemas from a file, in the wrappers that AWS's tools and shells produce.
 
 use cfn::schema::{document, faults, is_type_configuration};
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use serde::de::IgnoredAny;
 use serde_json::{Deserializer, Value as Json};
 
@@ -25,7 +22,11 @@ pub(crate) struct Contents {
 
 impl Contents {
     pub(super) fn add_file(&mut self, origin: &str, bytes: &[u8]) -> Result<(), PackageError> {
-        let text = self.decode(origin, bytes)?;
+        // A byte order mark selects UTF-16, which Windows PowerShell writes.
+        let (text, _, is_malformed) = encoding_rs::UTF_8.decode(bytes);
+        if is_malformed {
+            return Err(PackageError::schema(origin, "the file is not UTF-8; save it as UTF-8"));
+        }
         if is_type_configuration(origin, text.as_bytes()) {
             return Ok(());
         }
@@ -39,21 +40,6 @@ impl Contents {
             Some(schema) => self.add_text(origin, &schema, 1),
             None => concatenated(&text).into_iter().try_for_each(|part| self.add_text(origin, part, 0)),
         }
-    }
-
-    /// Windows PowerShell redirects as UTF-16, and `cmd.exe` in the system's code page.
-    fn decode<'a>(&mut self, origin: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, PackageError> {
-        let (encoding, bom_length) = Encoding::for_bom(bytes).unwrap_or_else(|| match bytes {
-            [_, 0, ..] => (UTF_16LE, 0),
-            [0, _, ..] => (UTF_16BE, 0),
-            _ if std::str::from_utf8(bytes).is_ok() => (UTF_8, 0),
-            _ => (WINDOWS_1252, 0),
-        });
-        if encoding == WINDOWS_1252 {
-            self.warnings.push(format!("{origin} is not UTF-8 and was read as Windows-1252; check its non-ASCII text"));
-        }
-        let text = encoding.decode_without_bom_handling_and_without_replacement(&bytes[bom_length..]);
-        text.ok_or_else(|| PackageError::schema(origin, "the schema is not encoded as UTF-8 or UTF-16"))
     }
 
     fn add_text(&mut self, origin: &str, text: &str, depth: usize) -> Result<(), PackageError> {

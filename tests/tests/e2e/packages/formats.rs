@@ -28,7 +28,8 @@ async fn saved_describe_type_response_is_read() {
     let schema = SCHEMA.replace("a fictional vendor", "Zoë’s shop");
     let (expected, saved) = (load(schema.as_bytes()).await.unwrap(), format!("{:#}\n", response(&*schema)));
     let indented = schema.lines().map(|line| format!("  {line}\n")).collect::<String>();
-    let windows_1252 = saved.chars().map(|character| if character == '’' { 0x92 } else { character as u8 }).collect();
+    let windows_1252: Vec<u8> =
+        saved.chars().map(|character| if character == '’' { 0x92 } else { character as u8 }).collect();
     for (format, content) in [
         ("JSON", saved.clone().into_bytes()),
         ("parsed schema", response(serde_json::from_str::<Json>(&schema).unwrap()).to_string().into()),
@@ -39,11 +40,11 @@ async fn saved_describe_type_response_is_read() {
         ("appended", format!("{:#}\n{saved}", response(HOOK)).into()),
         ("UTF-8 with a mark", format!("\u{feff}{saved}").into()),
         ("UTF-16LE", utf16(&format!("\u{feff}{saved}"), u16::to_le_bytes)),
-        ("UTF-16BE without a mark", utf16(&saved, u16::to_be_bytes)),
-        ("Windows-1252", windows_1252),
+        ("UTF-16BE", utf16(&format!("\u{feff}{saved}"), u16::to_be_bytes)),
     ] {
         assert!(load(&content).await.unwrap_or_else(|error| panic!("{format}: {error}")) == expected, "{format}");
     }
+    assert_error(load(&windows_1252).await, "store.json: the file is not UTF-8; save it as UTF-8");
     for (content, cause) in [
         (response(HOOK).to_string(), "describes a hook or module"),
         (json!({"typeName": "Acme::Status::Site::MODULE"}).to_string(), "describes a hook or module"),

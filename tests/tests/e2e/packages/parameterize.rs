@@ -95,7 +95,7 @@ async fn bad_schemas_are_reported_by_file() {
     for (content, expected) in [
         (SCHEMA[..200].into(), "the schema is not valid JSON"),
         (b"[]".into(), "not an object"),
-        (b"\xff\xfe{\0\0\xd8".into(), "not encoded as UTF-8 or UTF-16"),
+        (b"\xff\xfe{\0\0\xd8".into(), "save it as UTF-8"),
         (b"\r\n".into(), "the file is empty"),
         (b"[".repeat(100_000), "nests deeper"),
         (b" ".repeat(16 << 20), "exceed 16 MiB"),

@@ -14,22 +14,10 @@ pub(super) struct Document {
     pub(super) skipped_line: Option<usize>,
 }
 
-/// Decodes UTF-8 or UTF-16, with or without a byte order mark. Bytes that are not UTF-8 are read as Latin-1.
+/// Decodes UTF-8, or UTF-16 with a byte order mark. Other bytes are replaced, so a Latin-1 comment stays harmless.
 pub(crate) fn decode(bytes: &[u8]) -> String {
-    let utf16 = |unit: fn([u8; 2]) -> u16| {
-        String::from_utf16_lossy(&bytes.as_chunks().0.iter().copied().map(unit).collect::<Vec<_>>())
-    };
-    let text = match bytes {
-        // Without a byte order mark, the zero byte of a leading ASCII character shows the byte order.
-        [0xff, 0xfe, ..] | [_, 0, ..] => utf16(u16::from_le_bytes),
-        [0xfe, 0xff, ..] | [0, _, ..] => utf16(u16::from_be_bytes),
-        _ => bytes
-            .utf8_chunks()
-            .flat_map(|chunk| chunk.valid().chars().chain(chunk.invalid().iter().copied().map(char::from)))
-            .collect(),
-    };
-    // Concatenated files have byte order marks in the middle.
-    text.replace('\u{feff}', "")
+    // Concatenated files have byte order marks in the middle, which would hide the header of an appended profile.
+    encoding_rs::UTF_8.decode(bytes).0.replace('\u{feff}', "")
 }
 
 /// Parses `text`, skipping malformed lines. The properties after a malformed header stay in the previous section.
