@@ -1,10 +1,8 @@
 //! The gRPC services of the host and its clients of the engine. Protobuf types stay in this module.
 
-mod call;
 mod codegen;
 mod component;
 mod connection;
-mod generate_project;
 pub(crate) mod host;
 mod messages;
 mod monitor;

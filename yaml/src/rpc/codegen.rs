@@ -1,5 +1,6 @@
 //! The RPCs that generate code and package declarations.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::{fs, io};
 
@@ -8,14 +9,34 @@ use protocol::pulumirpc as wire;
 use tonic::Status;
 
 use super::connection::show;
+use super::schemas::Loader;
 use crate::diagnostic::Diagnostics;
 use crate::packages::descriptor::emit_declaration;
 use crate::pcl::PROGRAM_FILE;
-use crate::project::convert::generate_fragment;
+use crate::project::convert::{Conversion, generate_fragment};
 use crate::project::files::list_directory;
 
 /// A status travels percent-encoded in a header, and clients limit headers to as little as 8 KiB.
 const MAX_STATUS_BYTES: usize = 2000;
+
+pub(super) async fn generate_project(
+    request: &wire::GenerateProjectRequest,
+    engine_address: &str,
+) -> Result<(), Status> {
+    // The order of a protobuf map is random.
+    let declarations = BTreeMap::from_iter(&request.local_dependencies);
+    let conversion = Conversion {
+        source_directory: Path::new(&request.source_directory),
+        target_directory: Path::new(&request.target_directory),
+        project: &request.project,
+        declarations: declarations.into_values().map(Path::new).collect(),
+        strict: request.strict,
+    };
+    let loader = Loader { address: &request.loader_target, project: Some(conversion.source_directory) };
+    let diagnostics = Diagnostics::default();
+    diagnostics.recover(conversion.run(&loader, &diagnostics));
+    conclude(&diagnostics, engine_address).await
+}
 
 pub(super) async fn generate_program(
     request: &wire::GenerateProgramRequest,
@@ -32,7 +53,7 @@ pub(super) async fn generate_program(
 ///
 /// The response's own diagnostics are not used: `pulumi import` drops them all, and `pulumi convert` drops warnings
 /// and presents errors as a bug in the CLI.
-pub(super) async fn conclude(diagnostics: &Diagnostics, engine_address: &str) -> Result<(), Status> {
+async fn conclude(diagnostics: &Diagnostics, engine_address: &str) -> Result<(), Status> {
     if diagnostics.has_errors() {
         let mut message = diagnostics.render_errors();
         if message.len() > MAX_STATUS_BYTES {

@@ -11,7 +11,6 @@ use protocol::{MAX_MESSAGE_BYTES, pulumirpc as wire};
 use tokio::sync::Notify;
 use tonic::{Request, Status};
 
-use super::generate_project::WithGenerateProject;
 use super::session::{self, Launch};
 use super::{Reply, codegen, component, messages, reply, worker};
 use crate::diagnostic::Diagnostics;
@@ -24,8 +23,8 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// Serves the engine until it stops the process.
 pub(crate) fn serve(program: &str, arguments: Vec<String>, settings: Settings) -> ExitCode {
     plugin::main_with_arguments(program, arguments, |plugin| {
-        let service = LanguageRuntimeServer::new(Host { plugin: plugin.clone(), settings, cancel: Notify::new() });
-        WithGenerateProject { service: service.max_decoding_message_size(MAX_MESSAGE_BYTES), plugin }
+        LanguageRuntimeServer::new(Host { plugin, settings, cancel: Notify::new() })
+            .max_decoding_message_size(MAX_MESSAGE_BYTES)
     })
 }
 
@@ -137,8 +136,9 @@ impl LanguageRuntime for Host {
         reply(worker::run(async move || codegen::generate_program(request.get_ref(), &engine_address).await).await??)
     }
 
-    async fn generate_project(&self, _: Request<()>) -> Reply<()> {
-        Err(Status::internal("`WithGenerateProject` serves this call"))
+    async fn generate_project(&self, request: Request<wire::GenerateProjectRequest>) -> Reply<()> {
+        let engine_address = self.plugin.engine.address().unwrap_or_default();
+        reply(worker::run(async move || codegen::generate_project(request.get_ref(), &engine_address).await).await??)
     }
 
     async fn generate_package(&self, request: Request<wire::GeneratePackageRequest>) -> Reply<()> {

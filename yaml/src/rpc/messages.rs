@@ -9,7 +9,7 @@ use protocol::pulumirpc::construct_request::{CustomTimeouts, PropertyDependencie
 use tonic::Status;
 use value::Map;
 
-use crate::eval::effects::{Alias, ResourceRequest, Timeouts};
+use crate::eval::effects::{Alias, Properties, ResourceRequest, Route, Timeouts};
 use crate::marks::Marks;
 use crate::packages::descriptor::Parameter;
 
@@ -132,5 +132,21 @@ fn alias(Alias { urn, name, token, stack, project, parent, no_parent }: Alias) -
     let spec = wire::alias::Spec { name, r#type: token, stack, project, parent };
     wire::Alias {
         alias: Some(if urn.is_empty() { wire::alias::Alias::Spec(spec) } else { wire::alias::Alias::Urn(urn) }),
+    }
+}
+
+pub(super) fn call_request(route: Route, arguments: Properties) -> wire::ResourceCallRequest {
+    let dependencies = arguments.dependencies.into_iter();
+    wire::ResourceCallRequest {
+        tok: route.token,
+        args: encode(&arguments.values),
+        arg_dependencies: dependencies
+            .map(|(key, urns)| (key, wire::call_request::ArgumentDependencies { urns: Vec::from_iter(urns) }))
+            .collect(),
+        provider: route.provider.unwrap_or_default(),
+        version: route.pin.version.unwrap_or_default(),
+        plugin_download_url: route.pin.download_url.unwrap_or_default(),
+        package_ref: route.package_ref.unwrap_or_default(),
+        accepts_byte_string: true,
     }
 }

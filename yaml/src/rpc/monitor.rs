@@ -11,7 +11,6 @@ use tonic::{Code, Status};
 use url::Url;
 use value::Map;
 
-use super::call;
 use super::connection::channel;
 use super::messages::{self, decode, encode};
 use crate::diagnostic::{Diagnostics, Span, error};
@@ -203,7 +202,8 @@ impl Monitor for GrpcMonitor<'_> {
     fn call(&self, route: Route, arguments: Properties, span: Span) -> Pending<'_, Map> {
         Box::pin(async move {
             let failed = self.failure(Some(span), "call the method");
-            let response = call::send(self.channel.clone(), route, arguments).await.map_err(&failed)?;
+            let response =
+                self.client().call(messages::call_request(route, arguments)).await.map_err(&failed)?.into_inner();
             require_valid_arguments(&response.failures).map_err(&failed)?;
             let mut result = decode(response.r#return.as_ref()).map_err(&failed)?;
             for (key, dependencies) in response.return_dependencies {

@@ -9,26 +9,11 @@ use std::path::{Path, PathBuf};
 use protocol::pulumirpc as wire;
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng as _, SeedableRng as _};
-use tonic::codegen::http::uri::PathAndQuery;
 
 use crate::host::{Host, assert_contains, write};
 
 const EXPECTED: &str = "=== expected\n";
 const PROJECT: &str = r#"{"runtime": {}, "name": "shop", "description": "Boxes: ${many}", "AdditionalKeys": null}"#;
-
-#[derive(Clone, PartialEq, prost::Message)]
-struct GenerateProjectRequest {
-    #[prost(string, tag = "1")]
-    source_directory: String,
-    #[prost(string, tag = "2")]
-    target_directory: String,
-    #[prost(string, tag = "3")]
-    project: String,
-    #[prost(bool, tag = "4")]
-    strict: bool,
-    #[prost(string, tag = "5")]
-    loader_target: String,
-}
 
 fn source_directory(host: &Host) -> PathBuf {
     host.directory.with_file_name("pcl")
@@ -40,17 +25,15 @@ async fn convert(host: &Host, case: &str, project: &str) -> Result<(), String> {
         let (name, content) = file.split_once('\n').unwrap();
         write(&source_directory(host).join(name), content);
     }
-    let request = GenerateProjectRequest {
+    let request = wire::GenerateProjectRequest {
         source_directory: source_directory(host).display().to_string(),
         target_directory: host.directory.display().to_string(),
         project: project.to_owned(),
         strict: case.starts_with("# strict"),
         loader_target: host.request.loader_target.clone(),
+        ..Default::default()
     };
-    let mut client = tonic::client::Grpc::new(host.channel.clone());
-    client.ready().await.unwrap();
-    let method = PathAndQuery::from_static("/pulumirpc.LanguageRuntime/GenerateProject");
-    let response = client.unary(tonic::Request::new(request), method, tonic_prost::ProstCodec::default()).await;
+    let response = host.client().generate_project(request).await;
     response.map(tonic::Response::into_inner).map_err(|status| status.message().to_owned())
 }
 

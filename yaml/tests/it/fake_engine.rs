@@ -4,6 +4,7 @@
 //! A function fails or returns nothing if its `label` is `fails` or `empty`.
 //! Both return [`FakeEngine::error`] if a test has set it.
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
 use protocol::codec::{EncodeOptions, encode};
@@ -60,6 +61,22 @@ impl FakeEngine {
 
 #[tonic::async_trait]
 impl ResourceMonitor for FakeEngine {
+    /// A method echoes its arguments.
+    async fn call(&self, request: Request<wire::ResourceCallRequest>) -> Reply<wire::CallResponse> {
+        let wire::ResourceCallRequest { tok, args, arg_dependencies, provider, version, .. } = request.into_inner();
+        let dependencies = Vec::from_iter(BTreeMap::from_iter(arg_dependencies).into_values().flat_map(|it| it.urns));
+        let route = format!("[provider, version, dependencies] {provider:?}, {version:?}, {dependencies:?}");
+        self.record(format!("call {tok}{}\n  {route}", transcript::properties(&args)));
+        let mut result = transcript::decode(&args);
+        result.remove("__self__");
+        let mut response =
+            wire::CallResponse { r#return: Some(encode(&result, EncodeOptions::KEEP)), ..Default::default() };
+        if result.get("label") == Some(&"fails".into()) {
+            response.failures.push(wire::CheckFailure { property: "label".into(), reason: "no such label".into() });
+        }
+        Ok(response.into())
+    }
+
     async fn register_resource(
         &self,
         request: Request<wire::RegisterResourceRequest>,

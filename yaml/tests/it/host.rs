@@ -10,6 +10,7 @@ use protocol::plugin::{self, GrpcService};
 use protocol::pulumirpc as wire;
 use protocol::pulumirpc::engine_server::EngineServer;
 use protocol::pulumirpc::language_runtime_client::LanguageRuntimeClient;
+use protocol::pulumirpc::resource_monitor_server::ResourceMonitorServer;
 use tempfile::TempDir;
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::process::{Child, Command};
@@ -17,7 +18,6 @@ use tokio_util::sync::CancellationToken;
 use tonic::transport::Channel;
 
 use crate::fake_engine::FakeEngine;
-use crate::fake_methods::MonitorWithMethods;
 
 pub const BINARY: &str = env!("CARGO_BIN_EXE_pulumi-language-yaml");
 
@@ -60,7 +60,7 @@ impl Host {
             project: "shop".into(),
             stack: "dev".into(),
             dry_run: preview,
-            monitor_address: serve(MonitorWithMethods(engine.clone())).await,
+            monitor_address: serve(ResourceMonitorServer::from_arc(engine.clone())).await,
             loader_target: serve(LoaderServer::from_arc(engine.clone())).await,
             info: Some(wire::ProgramInfo { root_directory: path.clone(), program_directory: path, options: None }),
             ..Default::default()

@@ -4,7 +4,6 @@
 mod check_command;
 mod convert;
 mod fake_engine;
-mod fake_methods;
 mod golden;
 mod host;
 mod manual;
