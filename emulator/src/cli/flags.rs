@@ -47,7 +47,5 @@ fn argument(switch: &'static Switch) -> Arg {
         ("event-model", "identifier") => PossibleValue::new(name).alias("sparse"),
         _ => PossibleValue::new(name),
     };
-    // Only a profile can hold this value, and the flags are added to the profile.
-    let strict = (switch.name == "refs").then_some("strict");
-    argument.value_parser(PossibleValuesParser::new(switch.values.iter().copied().chain(strict).map(value)))
+    argument.value_parser(PossibleValuesParser::new(switch.values.iter().copied().map(value)))
 }

@@ -134,7 +134,7 @@ choice! {
 }
 
 choice! {
-    /// Handling of deletes of a resource that another resource references.
+    /// Handling of references between resources, starting with the delete of a referenced one.
     References {
         /// References are not checked.
         Off = "off",
@@ -142,6 +142,8 @@ choice! {
         Warn = "warn",
         /// The request fails.
         Enforce = "enforce",
+        /// So does a create or an update that refers to a missing resource.
+        Strict = "strict",
     }
 }
 

@@ -10,7 +10,6 @@ mod profile;
 mod profile_file;
 pub(crate) mod recorded_facts;
 pub(crate) mod service_data;
-mod strict_refs;
 mod switches;
 mod values;
 

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::profile_file::{self, ProfileError};
-use super::{Switches, strict_refs, values};
+use super::{Switches, values};
 use crate::config::function_rule::FunctionRule;
 use crate::config::recorded_facts::ModelFacts;
 use crate::config::service_data::file::Latencies;
@@ -91,14 +91,13 @@ impl Profile {
         profile_file::parse(name, text, None)
     }
 
-    /// Applies the profile's switch values. `refs: strict` sets [`References::Enforce`](super::References::Enforce); its
-    /// other checks apply if the emulator also runs with this profile.
+    /// Applies the profile's switch values.
     ///
     /// # Errors
     ///
     /// Fails on the first unknown switch or invalid value.
     pub fn apply(&self, switches: &mut Switches) -> Result<(), String> {
-        self.switches.iter().try_for_each(|(name, text)| strict_refs::set(switches, name, text))
+        self.switches.iter().try_for_each(|(name, text)| switches.set(name, text))
     }
 
     pub(crate) fn latency(&self, type_name: &str) -> Option<Latencies> {

@@ -9,9 +9,9 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::{Error as _, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 
+use super::Switches;
 use super::profile::Profile;
 use super::switches::SWITCHES;
-use super::{Switches, strict_refs};
 use crate::codec::yaml;
 use crate::codec::yaml::YamlError;
 use crate::config::function_rule::FunctionRule;
@@ -152,7 +152,7 @@ impl<'de> Deserialize<'de> for Settings {
             fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Settings, A::Error> {
                 let mut pairs = Vec::new();
                 while let Some((name, Text(text))) = map.next_entry::<String, Text>()? {
-                    strict_refs::set(&mut Switches::default(), &name, &text).map_err(A::Error::custom)?;
+                    Switches::default().set(&name, &text).map_err(A::Error::custom)?;
                     pairs.push((name, text));
                 }
                 Ok(Settings(pairs))
@@ -173,7 +173,7 @@ impl JsonSchema for Settings {
             if switch.values.is_empty() {
                 schema.insert("type".to_owned(), vec!["string", "number"].into());
             } else {
-                schema.insert("enum".to_owned(), strict_refs::values(switch).into());
+                schema.insert("enum".to_owned(), switch.values.into());
             }
             (switch.name.to_owned(), schema.to_value())
         };

@@ -9,6 +9,7 @@ use serde_json::Value;
 use super::Call;
 use crate::api::handler_error::HandlerErrorCode;
 use crate::codec::json;
+use crate::config::References;
 use crate::engine::lifecycle::plan::{Effect, HandlerError};
 use crate::engine::store::{TableKey, Txn};
 use crate::model::references::{Finder, Form, Reference, kind, namespace};
@@ -18,7 +19,7 @@ use crate::services::ec2::default_vpc;
 /// Returns the references to check: those of `desired` that no `earlier` model has and whose types the emulator can hold.
 pub(super) fn added(call: &Call<'_>, resource: &ResourceType, desired: &Value, earlier: &[&Value]) -> Vec<Reference> {
     let core = call.core;
-    if !core.options.has_strict_refs() {
+    if core.options.switches.refs != References::Strict {
         return Vec::new();
     }
     let library = core.library();

@@ -228,7 +228,7 @@ fn self_references_and_types_that_cannot_be_created_are_accepted() {
     let profile = Profile::parse("refs", "switches: { refs: strict }").unwrap();
     let mut switches = Switches::default();
     profile.apply(&mut switches).unwrap();
-    assert_eq!(switches.refs, References::Enforce);
+    assert_eq!(switches.refs, References::Strict);
     let schemas = [schema("Role", json!({"create": {}, "read": {}, "delete": {}})), schema("User", json!({}))];
     let client = Client::start(&schemas, Options { profile, switches, ..Options::default() });
     assert_missing(&client.create("AWS::IAM::Role", &json!({"Name": "other", "Peer": ROLE})), "Peer", "IAM::Role");

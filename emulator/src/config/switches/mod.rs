@@ -56,7 +56,7 @@ pub struct Switches {
     pub writeonly_merge: bool,
     /// Handling of changes to conditionally create-only properties.
     pub conditional: Conditional,
-    /// Handling of deletes of referenced resources. To also check creates and updates, use a profile with `refs: strict`.
+    /// Handling of references between resources.
     pub refs: References,
     /// The default page size of ListResources. Defaults to 50.
     pub page_size: usize,

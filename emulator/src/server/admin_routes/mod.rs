@@ -167,7 +167,7 @@ fn ready(core: &Core) -> Response {
 fn info(core: &Core) -> Value {
     let options = &core.options;
     let switches: serde_json::Map<String, Value> =
-        options.switch_values().map(|(name, text)| (name.to_owned(), Value::from(text))).collect();
+        options.switches.all().map(|(name, text)| (name.to_owned(), Value::from(text))).collect();
     let library = core.library();
     let mut names: Vec<&str> = library.type_names().collect();
     names.sort_unstable();
