@@ -34,7 +34,7 @@ pub(crate) struct Withheld {
 /// The keys of the program that a project has.
 pub(crate) enum Earlier {
     Recorded(Record),
-    /// Release 1.85.1002 numbered the keys in their order, and recorded none. They can be computed again for these
+    /// The manifest records no keys, so they are numbered in their order. They can be computed again for these
     /// resources, whose inputs have not changed since.
     Numbered(HashSet<String>),
 }

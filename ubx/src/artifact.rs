@@ -45,7 +45,7 @@ pub(crate) struct Manifest {
     pub inherits_backend: bool,
     /// Type tokens by name.
     pub resources: BTreeMap<String, String>,
-    /// The canonical `stack_dir`, empty if the request had none. `None` in the artifacts of the first 1.85.1000.
+    /// The canonical `stack_dir`, empty if the request had none. A stored artifact may lack it.
     pub folder: Option<String>,
     /// The folder as `ORIGIN/PATH`, if it is in a Git repository with an origin.
     pub repository: Option<String>,

@@ -44,7 +44,7 @@ pub(super) fn withheld(name: &str, resource: Resource, program: &Map, at: &Locat
     pairs.map(|((_, purpose, value), variable)| Withheld { purpose, variable: Some(variable), value }).collect()
 }
 
-/// Its `name` gives the keys of release 1.85.1002.
+/// Its `name` gives the keys of a manifest that records none.
 fn supplied(name: &str, path: &PropertyPath, value: &Value) -> Option<Supplied> {
     let description = if value.is_unknown() {
         format!("the current value of `{path}` of `{name}`, which AWS does not return")

@@ -23,7 +23,7 @@ pub(super) struct Manifest {
     /// The flags of the conversion, for messages.
     pub filters: Vec<String>,
     pub resources: Vec<Entry>,
-    /// The config key of each withheld input. The programs of earlier releases have none.
+    /// The config key of each withheld input. A stored manifest may have none.
     #[serde(default)]
     pub config: Option<Record>,
 }
@@ -34,7 +34,7 @@ pub(super) struct Entry {
     pub r#type: String,
     pub id: String,
     pub checksum: String,
-    /// The number of the import guard that it depends on. The programs of earlier releases have none.
+    /// The number of the import guard that it depends on. A stored manifest may have none.
     #[serde(default)]
     pub guard: Option<u32>,
 }

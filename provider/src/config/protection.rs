@@ -11,7 +11,7 @@
 //!
 //! The stored `protectData` applies unless the run sets `protectData` itself. The stored `allowDataLoss` is ignored if
 //! the run sets either setting, even to an empty list. A provider to which the program passes `protectData` ignores the
-//! key, as do the Go provider and releases up to 1.85.1006.
+//! key, as does the Go provider.
 //!
 //! The stack's [consents](super::consent) apply to every provider, and none stores them: a changed input of a provider
 //! would invalidate a saved plan.

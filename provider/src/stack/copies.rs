@@ -11,8 +11,7 @@
 //! it from going on to the source's global resources.
 //!
 //! It does not cover global resources without data, such as roles, nor a copy whose URNs have the source's names. Nor does it cover
-//! a resource that the source has neither refreshed nor updated since the Go provider or a release before 1.85.1008
-//! wrote its state.
+//! a resource whose state does not record its stack yet, which a refresh or an update in the source adds.
 
 use sha2::{Digest as _, Sha256};
 use value::Urn;

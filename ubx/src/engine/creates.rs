@@ -17,7 +17,7 @@ use crate::stack::Stack;
 pub(super) const UNLOCK_NAME: &str = "interrupted-creates";
 /// Exists from the start of a deployment until this store has seen the stack without pending creates.
 const MARK_FILE: &str = "deploying";
-/// The file that the second 1.85.1000 left after a kill.
+/// A stored file with the same meaning, which a kill may have left.
 const FORMER_MARK_FILE: &str = "engines.jsonl";
 
 impl Engine<'_> {
