@@ -134,13 +134,8 @@ fn set_command(stack: &str, key: &str, is_secret: bool) -> String {
     let secret = if is_secret { " --secret" } else { "" };
     // Quotes do not keep the CLI from reading such a key as a flag.
     let end_of_flags = if key.starts_with('-') { " --" } else { "" };
-    format!("pulumi config set --stack {}{secret}{end_of_flags} {} <VALUE>", shell_word(stack), shell_word(key))
-}
-
-/// Quotes an argument only if the shell would interpret it.
-fn shell_word(text: &str) -> String {
-    let is_plain = !text.is_empty() && text.chars().all(|it| it.is_alphanumeric() || "-_./:".contains(it));
-    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
+    let [stack, key] = [stack, key].map(|word| shlex::try_quote(word).unwrap_or_default());
+    format!("pulumi config set --stack {stack}{secret}{end_of_flags} {key} <VALUE>")
 }
 
 pub(crate) fn has_type(value: &Value, ty: &ConfigType) -> bool {
@@ -188,7 +183,7 @@ mod tests {
         for (key, is_secret, arguments) in [
             ("aws-native:region", false, "aws-native:region"),
             ("db password", true, "--secret 'db password'"),
-            ("it's $HOME", false, r"'it'\''s $HOME'"),
+            ("it's $HOME", false, r#""it's "'$HOME'"#),
             ("-sdev", true, "--secret -- -sdev"),
         ] {
             let expected = format!("pulumi config set --stack prod {arguments} <VALUE>");

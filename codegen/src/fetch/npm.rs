@@ -216,24 +216,12 @@ fn pinned_file(package: &NpmPackage, tar: &[u8], path: &Path) -> Result<Vec<u8>,
     }
 }
 
-/// Finds a regular file in a tar archive. Each 512-byte header has the name at 0, the octal size at 124 and the type at
-/// 156.
+/// Finds a regular file in a tar archive.
 fn tar_entry<'t>(tar: &'t [u8], name: &str) -> Option<&'t [u8]> {
-    const BLOCK: usize = 512;
-    let mut rest = tar;
-    loop {
-        let (header, after) = rest.split_at_checked(BLOCK)?;
-        let text = |range: std::ops::Range<usize>| {
-            let field = header.get(range)?;
-            let end = field.iter().position(|byte| *byte == 0).unwrap_or(field.len());
-            std::str::from_utf8(field.get(..end)?).ok()
-        };
-        let size = usize::from_str_radix(text(124..136)?.trim(), 8).ok()?;
-        if text(0..100)? == name && matches!(header.get(156), Some(b'0' | 0)) {
-            return after.get(..size);
-        }
-        rest = after.get(size.checked_next_multiple_of(BLOCK)?..)?;
-    }
+    let mut archive = tar::Archive::new(tar);
+    let mut entries = archive.entries().ok()?.map_while(Result::ok);
+    let entry = entries.find(|entry| entry.header().entry_type().is_file() && entry.path_bytes() == name.as_bytes())?;
+    tar.get(usize::try_from(entry.raw_file_position()).ok()?..)?.get(..usize::try_from(entry.size()).ok()?)
 }
 
 #[cfg(test)]
@@ -248,18 +236,13 @@ mod tests {
     use super::*;
 
     fn tar(files: &[(&str, &[u8])]) -> Vec<u8> {
-        let mut tar = Vec::new();
+        let mut builder = tar::Builder::new(Vec::new());
         for (name, bytes) in files {
-            let mut header = [0_u8; 512];
-            header[..name.len()].copy_from_slice(name.as_bytes());
-            header[124..135].copy_from_slice(format!("{:011o}", bytes.len()).as_bytes());
-            header[156] = b'0';
-            tar.extend(header);
-            tar.extend(*bytes);
-            tar.resize(tar.len().next_multiple_of(512), 0);
+            let mut header = tar::Header::new_ustar();
+            header.set_size(bytes.len() as u64);
+            builder.append_data(&mut header, name, *bytes).unwrap();
         }
-        tar.resize(tar.len() + 1024, 0);
-        tar
+        builder.into_inner().unwrap()
     }
 
     fn archive(files: &[(&str, &[u8])]) -> Vec<u8> {

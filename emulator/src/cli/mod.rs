@@ -123,13 +123,11 @@ fn check(source: SchemaSource) -> ExitCode {
 
 /// Writes `text` and a final newline.
 fn write_atomically(file: &Path, text: &str) -> std::io::Result<()> {
-    let mut name = file.file_name().unwrap_or_default().to_owned();
-    name.push(format!(".{}", std::process::id()));
-    let temporary = file.with_file_name(name);
-    std::fs::write(&temporary, format!("{text}\n"))?;
-    std::fs::rename(&temporary, file).inspect_err(|_| {
-        let _ = std::fs::remove_file(&temporary);
-    })
+    // Unlike `NamedTempFile`, this gives the file the usual permissions.
+    let mut temporary =
+        tempfile::Builder::new().make_in(file.parent().unwrap_or(file), |path| std::fs::File::create_new(path))?;
+    writeln!(temporary, "{text}")?;
+    Ok(temporary.into_temp_path().persist(file)?)
 }
 
 fn print_line(line: &str) {

@@ -32,23 +32,7 @@ pub(crate) fn error(status: u16, namespace: &str, code: &str, message: &str, req
 
 /// Escapes element content and removes control characters.
 pub(crate) fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").chars().filter(|c| !c.is_control()).collect()
-}
-
-/// Resolves the named entities and character references in element content.
-pub(crate) fn unescape(content: &str) -> String {
-    let mut parts = content.split('&');
-    let mut resolved = parts.next().unwrap_or_default().to_owned();
-    for (name, rest) in parts.map(|part| part.split_once(';').unwrap_or(("amp", part))) {
-        let named = [("amp", '&'), ("lt", '<'), ("gt", '>'), ("quot", '"'), ("apos", '\'')];
-        let code = match name.strip_prefix("#x") {
-            Some(digits) => u32::from_str_radix(digits, 16).ok(),
-            None => name.strip_prefix('#').and_then(|digits| digits.parse().ok()),
-        };
-        resolved.extend(code.and_then(char::from_u32).or(named.iter().find(|it| it.0 == name).map(|it| it.1)));
-        resolved += rest;
-    }
-    resolved
+    quick_xml::escape::partial_escape(text).replace(char::is_control, "")
 }
 
 /// Builds an element with text content. Unlike [`escape`], it preserves tabs and line breaks.

@@ -171,9 +171,9 @@ pub(super) fn tolerant_version(version: &str) -> Option<Version> {
 }
 
 pub(super) fn copy_atomically(from: &Path, to: &Path) -> io::Result<()> {
-    let staged = to.with_added_extension("tmp");
+    let staged = tempfile::NamedTempFile::new_in(to.parent().unwrap_or(to))?.into_temp_path();
     fs::copy(from, &staged)?;
-    fs::rename(staged, to)
+    Ok(staged.persist(to)?)
 }
 
 fn file_names(directory: &Path) -> Result<Vec<String>> {

@@ -3,6 +3,7 @@
 mod verify;
 
 use std::collections::HashMap;
+use std::io::Write as _;
 use std::path::{Component, Path, PathBuf};
 use std::{fs, io};
 
@@ -158,18 +159,24 @@ fn declaration_file(package: &Descriptor) -> String {
 
 /// Writes every file under a temporary name before it renames any, so that a full disk leaves no partial project.
 fn write_all(directory: &Path, output: &Output) -> Result<()> {
-    let paths: Vec<_> = output.iter().map(|(path, _)| directory.join(path)).collect();
-    let temporary = |path: &Path| path.with_extension("yaml.partial");
     let failed = |path: &Path, cause: io::Error| {
-        paths.iter().for_each(|path| drop(fs::remove_file(temporary(path))));
         error(None, format!("failed to write {}: {cause}", path.display())).help("check `--out` and its permissions")
     };
-    for (path, (_, content)) in paths.iter().zip(output) {
+    let stage = |path: &Path, content: &[u8]| -> io::Result<tempfile::TempPath> {
         if path.is_dir() {
-            return Err(failed(path, io::ErrorKind::IsADirectory.into()));
+            return Err(io::ErrorKind::IsADirectory.into());
         }
-        let parent = path.parent().map_or(Ok(()), fs::create_dir_all);
-        parent.and_then(|()| fs::write(temporary(path), content)).map_err(|cause| failed(path, cause))?;
+        let parent = path.parent().unwrap_or(directory);
+        fs::create_dir_all(parent)?;
+        // Unlike `NamedTempFile`, this gives the file the usual permissions.
+        let mut file = tempfile::Builder::new().make_in(parent, |path| fs::File::create_new(path))?;
+        file.write_all(content)?;
+        Ok(file.into_temp_path())
+    };
+    let mut staged = Vec::new();
+    for (path, content) in output {
+        let path = directory.join(path);
+        staged.push((stage(&path, content.as_ref()).map_err(|cause| failed(&path, cause))?, path));
     }
-    paths.iter().try_for_each(|path| fs::rename(temporary(path), path).map_err(|cause| failed(path, cause)))
+    staged.into_iter().try_for_each(|(file, path)| file.persist(&path).map_err(|cause| failed(&path, cause.error)))
 }

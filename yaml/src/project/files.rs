@@ -22,19 +22,13 @@ pub(crate) fn read_source(directory: &Path, path: &Path, diagnostics: &Diagnosti
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes.
 pub(super) fn add_source(name: &str, bytes: &[u8], diagnostics: &Diagnostics) -> Result<Rc<Source>> {
-    let utf16 = |unit: fn([u8; 2]) -> u16| {
-        char::decode_utf16(bytes.as_chunks().0.iter().copied().map(unit)).collect::<Result<String, _>>().ok()
-    };
-    let text = match bytes {
-        [0xff, 0xfe, ..] => utf16(u16::from_le_bytes),
-        [0xfe, 0xff, ..] => utf16(u16::from_be_bytes),
-        _ => String::from_utf8(bytes.to_vec()).ok(),
-    };
-    text.map(|text| diagnostics.add_source(name, &text)).ok_or_else(|| {
-        let source = diagnostics.add_source(name, &String::from_utf8_lossy(bytes));
+    let (text, _, is_malformed) = encoding_rs::UTF_8.decode(bytes);
+    let source = diagnostics.add_source(name, &text);
+    if is_malformed {
         let offset = source.text.find(char::REPLACEMENT_CHARACTER).unwrap_or_default();
-        error(source.span(offset, offset), "invalid UTF-8").help("save the file as UTF-8")
-    })
+        return Err(error(source.span(offset, offset), "invalid UTF-8").help("save the file as UTF-8"));
+    }
+    Ok(source)
 }
 
 /// Returns the paths of a directory's entries, sorted by name.

@@ -37,12 +37,13 @@ pub(super) fn list(call: &ServiceCall<'_>, name: &str, bucket: &Bucket) -> Respo
 pub(super) fn delete(call: &ServiceCall<'_>, bucket: &str) -> Result<Response, ServiceError> {
     let request = String::from_utf8_lossy(call.request.body);
     let objects = Vec::from_iter(request.split("<Object>").skip(1));
+    let malformed = || ServiceError::new(400, "MalformedXML", "The XML you provided was not well-formed");
     if !(1..=MAX_KEYS).contains(&objects.len()) {
-        return Err(ServiceError::new(400, "MalformedXML", "The XML you provided was not well-formed"));
+        return Err(malformed());
     }
     let (is_quiet, mut txn, mut result) = (element(&request, "Quiet") == "true", call.txn(), String::new());
     for listed in objects {
-        let key = xml::unescape(element(listed, "Key"));
+        let key = quick_xml::escape::unescape(element(listed, "Key")).map_err(|_| malformed())?.into_owned();
         result.extend((!is_quiet).then(|| format!("<Deleted>{}</Deleted>", xml::element("Key", &key))));
         if matches!(element(listed, "VersionId"), "" | "null") {
             object::remove(&mut txn, &ObjectLocation { bucket: bucket.to_owned(), key });

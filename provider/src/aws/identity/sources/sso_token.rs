@@ -2,14 +2,14 @@
 //!
 //! The Rust SDK rejects times with an offset, drops unknown fields, and rewrites the file in place while others read it.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 use aws_smithy_types::date_time::{DateTime, Format};
 use serde_json::{Map, Value};
 use sha1::{Digest as _, Sha1};
-use uuid::Uuid;
+use tempfile::NamedTempFile;
 
 use crate::aws::identity::resolve::decode;
 
@@ -89,21 +89,11 @@ impl Token {
     /// Replaces the file by a rename, so that no reader sees a part of it. Its mode and a link to it are preserved.
     pub(super) fn write(&self, path: &Path) -> io::Result<()> {
         let path = fs::canonicalize(path)?;
-        let temporary = path.with_extension(format!("tmp-{}", Uuid::new_v4().simple()));
-        let mut options = File::options();
-        #[cfg(unix)]
-        std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-        let mut file = options.write(true).create_new(true).open(&temporary)?;
-        let replace = || -> io::Result<()> {
-            file.write_all(&serde_json::to_vec(&self.fields)?)?;
-            file.set_permissions(fs::metadata(&path)?.permissions())?;
-            file.sync_all()?;
-            drop(file);
-            fs::rename(&temporary, &path)
-        };
-        replace().inspect_err(|_| {
-            let _ = fs::remove_file(&temporary);
-        })
+        let mut file = NamedTempFile::new_in(path.parent().unwrap_or(&path))?;
+        file.write_all(&serde_json::to_vec(&self.fields)?)?;
+        file.as_file().set_permissions(fs::metadata(&path)?.permissions())?;
+        file.as_file().sync_all()?;
+        Ok(file.into_temp_path().persist(&path)?)
     }
 }
 
