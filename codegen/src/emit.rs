@@ -208,7 +208,7 @@ pub fn emit_with_download_url(
         files.extend(stage("Rust: metadata records", &mut || services::emit(&entries))?);
         files.extend(stage("Rust: index", &mut || {
             Ok(vec![
-                index::emit_with_aliases(&entries, &input.package.resources)?,
+                index::emit(&entries, &input.package.resources)?,
                 regions::emit(&entries, input.availability)?,
                 typed::emit_modules(typed_entries),
             ])

@@ -8,9 +8,6 @@ use serde::Serialize;
 /// An error from starting or stopping an emulator, or from loading schemas.
 #[derive(Debug, thiserror::Error)]
 pub enum EmulatorError {
-    /// Not returned: every build embeds schemas. The variant is part of the released API.
-    #[error("this build has no embedded resource schemas: run `make generate` and rebuild, or pass --schemas DIR|ZIP")]
-    NoSchemas,
     /// A schema directory, archive or bundle could not be read.
     #[error("--schemas {path}: {reason}", path = path.display())]
     SchemaSource {
@@ -86,8 +83,7 @@ impl EmulatorError {
             EmulatorError::Options { .. } => 2,
             EmulatorError::State { .. } | EmulatorError::Unkept { .. } => 3,
             EmulatorError::Bind { .. } => 4,
-            EmulatorError::NoSchemas
-            | EmulatorError::SchemaSource { .. }
+            EmulatorError::SchemaSource { .. }
             | EmulatorError::DuplicateType { .. }
             | EmulatorError::Strict { .. }
             | EmulatorError::Data { .. } => 5,

@@ -79,7 +79,7 @@ impl Source {
 
 /// The inputs of [`generate()`].
 #[derive(Debug)]
-pub struct Input {
+pub struct Input<'a> {
     /// The schemas, in any order.
     pub sources: Vec<Source>,
     /// Selects the types to generate.
@@ -102,12 +102,19 @@ pub struct Input {
     pub runtime: bool,
     /// Published names and their owners. Without a lock, a new resource can take the name of another resource's type.
     pub names: Option<NameLock>,
+    /// The accepted package, which is preserved. With one, the package also accepts the inputs of the published SDK, and a
+    /// type that several resources share gets the properties of all of them.
+    ///
+    /// To preserve whole resources too, add [`Baseline::retired_schemas`] to the sources.
+    pub baseline: Option<&'a Baseline>,
+    /// Whether to add the programs of `cf-schemas/examples` to the descriptions.
+    pub examples: bool,
 }
 
-impl Input {
+impl Input<'_> {
     /// Creates an input with the static tables and without availability, semantics, documentation or name lock.
-    pub fn new(sources: Vec<Source>) -> Input {
-        Input {
+    pub fn new(sources: Vec<Source>) -> Self {
+        Self {
             sources,
             supported: Supported::Handlers { extras: crate::package::data::supported_extras() },
             regions: crate::package::data::regions(),
@@ -119,6 +126,8 @@ impl Input {
             trace: false,
             runtime: true,
             names: None,
+            baseline: None,
+            examples: false,
         }
     }
 }
@@ -160,31 +169,10 @@ impl Output {
 ///
 /// Schemas are processed in type name order, because a later resource can overwrite an earlier one's object type.
 /// An unusable schema is recorded in [`Output::skips`] and does not stop the run.
-pub fn generate(input: Input) -> Output {
-    generate_from(input, None, &[])
-}
-
-/// Like [`generate()`], but preserves the `baseline` and accepts the inputs of the published SDK. A type that several
-/// resources share gets the properties of all of them.
-///
-/// To preserve whole resources too, add [`Baseline::retired_schemas`] to the sources.
-pub fn generate_compatible(input: Input, baseline: &Baseline) -> Output {
-    generate_from(input, Some(baseline), &[])
-}
-
-/// Like [`generate_compatible`], or [`generate()`] without a baseline, but with the programs of `cf-schemas/examples`.
-pub fn generate_package(input: Input, baseline: Option<&Baseline>) -> Output {
-    generate_from(input, baseline, written::ALL)
-}
-
-/// The released form of [`generate_package`]. `_documents` is ignored.
-pub fn generate_with_examples(input: Input, baseline: Option<&Baseline>, _documents: BTreeMap<&str, &str>) -> Output {
-    generate_package(input, baseline)
-}
-
-fn generate_from(input: Input, baseline: Option<&Baseline>, examples: &[written::File]) -> Output {
-    let mut output = lower_all(input, baseline, examples, PackageKind::BuiltIn);
-    if baseline.is_some() {
+pub fn generate(input: Input<'_>) -> Output {
+    let has_baseline = input.baseline.is_some();
+    let mut output = lower_all(input, PackageKind::BuiltIn);
+    if has_baseline {
         widen::apply(&mut output.package, &mut output.resources);
         header::add_force_destroy(&mut output.package);
     }
@@ -193,12 +181,8 @@ fn generate_from(input: Input, baseline: Option<&Baseline>, examples: &[written:
 }
 
 /// Lowers every schema, without the steps that follow for only one kind of package.
-pub(crate) fn lower_all(
-    mut input: Input,
-    baseline: Option<&Baseline>,
-    examples: &[written::File],
-    kind: PackageKind,
-) -> Output {
+pub(crate) fn lower_all(mut input: Input<'_>, kind: PackageKind) -> Output {
+    let (baseline, examples) = (input.baseline, if input.examples { written::ALL } else { &[] });
     let mut sources = std::mem::take(&mut input.sources);
     sources.sort_by(|a, b| (type_name(a), &a.file).cmp(&(type_name(b), &b.file)));
     let mut siblings = docs::describe::Siblings::default();

@@ -1,6 +1,6 @@
 //! Converts CloudFormation schemas to a Pulumi package schema and the provider's runtime metadata, without I/O.
 //!
-//! The generator calls [`generate::generate_package`]. The provider uses [`standalone`] and
+//! The generator calls [`generate()`]. The provider uses [`standalone`] and
 //! [`package::slim`] at run time.
 //! A module imports only from modules listed before it.
 //!

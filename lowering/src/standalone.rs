@@ -40,7 +40,7 @@ impl Standalone {
     ) -> Result<(Self, Vec<model::Resource>), Vec<Skip>> {
         let mut skips: Vec<Skip> = sources.iter().filter_map(unmanageable).collect();
         let input = Input { semantics, runtime: false, ..Input::new(sources) };
-        let mut output = lower_all(input, None, &[], PackageKind::Standalone);
+        let mut output = lower_all(input, PackageKind::Standalone);
         skips.extend(output.skips);
         if !skips.is_empty() {
             return Err(skips);

@@ -11,7 +11,6 @@ use codegen::compat::inventory::Inventory;
 use codegen::emit::{self, OutputFile};
 use codegen::fetch::aws::{self, Arrival, Site};
 use codegen::fetch::{contents::Need, download, lock::Lock, providers, source::schema_files};
-use codegen::generate::generate_package;
 use codegen::source::overlay::Overlays;
 use codegen::{Availability, Input, Output, SkipReason, Supported};
 
@@ -213,7 +212,7 @@ fn run_stages(
         _ => BTreeSet::new(),
     };
 
-    let generate = move || generate_package(input, baseline.as_ref());
+    let generate = move || codegen::generate(codegen::Input { baseline: baseline.as_ref(), examples: true, ..input });
     let busy = console.busy("generating");
     let output = stages.stage("derive package and metadata", generate, |_| 0);
     busy.finish_and_clear();

@@ -12,20 +12,8 @@ use super::names::Entry;
 use super::services::rust_file;
 use super::{EmitError, OutputFile};
 
-/// `src/index.rs` for a package without aliases.
-///
-/// # Errors
-///
-/// [`EmitError::TooManyResources`].
-pub fn emit(entries: &[Entry<'_>]) -> Result<OutputFile, EmitError> {
-    emit_with_aliases(entries, &BTreeMap::new())
-}
-
 /// `src/index.rs`, with the aliases of `resources`.
-pub(super) fn emit_with_aliases(
-    entries: &[Entry<'_>],
-    resources: &BTreeMap<String, ResourceSpec>,
-) -> Result<OutputFile, EmitError> {
+pub(super) fn emit(entries: &[Entry<'_>], resources: &BTreeMap<String, ResourceSpec>) -> Result<OutputFile, EmitError> {
     let count = entries.len();
     let or_overflow = |slots: Option<Vec<u16>>| slots.ok_or(EmitError::TooManyResources { count });
     let by_token = or_overflow(index::slots(entries.iter().map(|entry| entry.resource.token.as_str())))?;

@@ -82,15 +82,6 @@ pub fn review(review: Option<&Review>) -> Result<Vec<OutputFile>, EmitError> {
     Ok(vec![json_file("report/changes.json", &review)?, OutputFile::new("report/changes.md", markdown)])
 }
 
-/// Renders the change report as JSON, or `null` without a baseline.
-///
-/// # Errors
-///
-/// Fails if serialization fails.
-pub fn changes_json(changes: Option<&Changes>) -> serde_json::Result<String> {
-    Ok(serde_json::to_string_pretty(&changes)? + "\n")
-}
-
 /// Returns a skipped schema's type name, if known, and file name.
 pub fn name_and_file(skip: &Skip) -> String {
     match &skip.type_name {

@@ -4,7 +4,6 @@ use codegen::compat::baseline::Baseline;
 use codegen::compat::behavior::Behavior;
 use codegen::compat::inventory::Inventory;
 use codegen::compat::names::NameLock;
-use codegen::generate::generate_compatible;
 use codegen::{Input, Output};
 use metadata::model::Type;
 use serde_json::{Value, json};
@@ -26,7 +25,11 @@ fn regenerate(released: &Output, document: Option<Value>, forget: &str) -> Outpu
         Behavior::new(String::new(), &[], &[].into()).with_getter_outputs(&released.resources, &released.package);
     let baseline = Baseline::new(inventory, Some(behavior), &names);
     let retired = baseline.retired_schemas(|_| document.is_some()).into_iter().map(|(_, schema)| schema);
-    generate_compatible(Input { names: Some(names), ..Input::new(sources(retired.chain(document))) }, &baseline)
+    codegen::generate(Input {
+        baseline: Some(&baseline),
+        names: Some(names),
+        ..Input::new(sources(retired.chain(document)))
+    })
 }
 
 /// Refreshes to a new schema, and asserts that accepting the result and generating again changes nothing.

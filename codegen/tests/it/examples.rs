@@ -3,13 +3,12 @@
 use crate::common;
 
 use codegen::Input;
-use codegen::generate::generate_package;
 use common::{run, sources};
 use serde_json::{Value, json};
 
 /// The reason that the type has no example.
 fn omission(document: &Value) -> Option<String> {
-    let mut output = generate_package(Input::new(sources([document.clone()])), None);
+    let mut output = codegen::generate(Input { examples: true, ..Input::new(sources([document.clone()])) });
     let token = &output.resources[0].token;
     let reason = output.report.examples.without.remove(token);
     let description = output.package.resources[token].description.as_deref().unwrap_or_default();

@@ -3,7 +3,6 @@
 use crate::common;
 
 use codegen::compat::baseline::Baseline;
-use codegen::generate::generate_compatible;
 use codegen::package::TypeDefinition;
 use codegen::{Input, Output};
 use common::{members, run, sources, view};
@@ -15,7 +14,7 @@ fn resource(name: &str, properties: Value) -> Value {
 }
 
 fn with_baseline(documents: impl IntoIterator<Item = Value>) -> Output {
-    generate_compatible(Input::new(sources(documents)), &Baseline::default())
+    codegen::generate(Input { baseline: Some(&Baseline::default()), ..Input::new(sources(documents)) })
 }
 
 #[test]

@@ -17,12 +17,6 @@ use written::{File, Written};
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Examples {
-    /// Always zero. Earlier releases counted synthesized examples here.
-    pub valid: usize,
-    /// Always empty, like [`Self::break_rules`].
-    pub break_patterns: BTreeMap<String, Vec<String>>,
-    /// Always empty. Earlier releases listed invalid synthesized examples here.
-    pub break_rules: BTreeMap<String, Vec<String>>,
     /// Resources with an example. The generator only type-checks it against the package.
     pub unchecked: Vec<String>,
     /// Resources without an example, and files with an invalid header, with the reason.

@@ -48,7 +48,7 @@ mod slow {
             provider.configure().await.unwrap();
             providers.push(provider);
         }
-        let costs = Provider::check_and_diff_in_turns(&mut providers, 260).await.unwrap();
+        let costs = Provider::check_and_diff(&mut providers, 260).await.unwrap();
         assert_eq!(costs.concat().into_iter().filter(|cost| *cost > 0.0).count(), 4, "{costs:?}");
     }
 

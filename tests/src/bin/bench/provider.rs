@@ -78,7 +78,7 @@ pub(crate) async fn calls(null_provider: &Path, providers: &[PathBuf], runs: usi
             provider.configure().await.with_context(context)?;
             started.push(provider);
         }
-        results.push(Provider::check_and_diff_in_turns(&mut started, calls).await?);
+        results.push(Provider::check_and_diff(&mut started, calls).await?);
     }
     let metrics = ["Check, CPU per call (µs)", "Diff, CPU per call (µs)"];
     let floors = ["Check, gRPC alone (µs)", "Diff, gRPC alone (µs)"];

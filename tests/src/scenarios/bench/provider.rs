@@ -81,13 +81,9 @@ impl Provider {
         Ok(())
     }
 
-    /// CPU microseconds of one Check and of one Diff of a small bucket, averaged over `calls` sequential calls.
-    pub async fn check_and_diff(&mut self, calls: u32) -> Result<(f64, f64)> {
-        Ok(Self::check_and_diff_in_turns(std::slice::from_mut(self), calls).await?[0].into())
-    }
-
-    /// Like [`Self::check_and_diff`] for each of `providers`. They take short turns, so all see the same machine speed.
-    pub async fn check_and_diff_in_turns(providers: &mut [Self], calls: u32) -> Result<Vec<[f64; 2]>> {
+    /// CPU microseconds of one Check and of one Diff of a small bucket, averaged over `calls` sequential calls, for each
+    /// of `providers`. They take short turns, so all see the same machine speed.
+    pub async fn check_and_diff(providers: &mut [Self], calls: u32) -> Result<Vec<[f64; 2]>> {
         let urn = "urn:pulumi:dev::p::aws-native:s3:Bucket::b";
         let (old_inputs, new_inputs) = (bucket("b", 30), bucket("c", 31));
         let mut outputs = old_inputs.clone();

@@ -8,7 +8,6 @@ use codegen::compat::baseline::Baseline;
 use codegen::compat::inventory::Inventory;
 use codegen::compat::names::NameLock;
 use codegen::fetch::source::schema_files;
-use codegen::generate::generate_compatible;
 use codegen::source::overlay::Overlays;
 use codegen::source::semantics::{self, Semantics};
 use codegen::{Input, Output, Source};
@@ -47,7 +46,7 @@ fn output(arrange: impl FnOnce(&mut Vec<Source>)) -> Output {
         input.sources.push(Source::from_document(name, document));
     }
     arrange(&mut input.sources);
-    generate_compatible(input, &baseline)
+    codegen::generate(codegen::Input { baseline: Some(&baseline), ..input })
 }
 
 fn accepted_inventory() -> Inventory {
