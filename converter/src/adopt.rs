@@ -225,17 +225,17 @@ pub(crate) fn connect(
     settings.extend(profile.map(|profile| ("profile".to_owned(), profile.into())));
     let attempts = attempts.filter(|_| variable("AWS_MAX_ATTEMPTS").is_none());
     settings.extend(attempts.map(|attempts| ("maxRetries".to_owned(), f64::from(attempts).into())));
-    let configuration = provider::config::read(&settings, &BTreeMap::new(), &variable).map_err(provider_error)?;
+    let configuration = provider::config::read(&settings, &BTreeMap::new(), None, &variable).map_err(provider_error)?;
 
     let mut warnings = Vec::new();
-    let session = identity::connect_with_warnings(&configuration, &mut warnings);
+    let session = identity::connect(&configuration, &variable, &mut warnings);
     for message in warnings {
         // The converter reads no stack's settings.
         let message = message.replace("set `aws-native:profile`", "pass --profile");
         diagnostics.report(Diagnostic { severity: Severity::Warning, ..provider_error(message) });
     }
     let session = session.map_err(|failure| match failure {
-        IdentityError::Config(ConfigError::MissingRegion) => {
+        IdentityError::Config(ConfigError::MissingRegion { .. }) => {
             error(None, "the region is not set", "pass --region, or set AWS_REGION")
         }
         failure => provider_error(failure),

@@ -7,6 +7,7 @@
 //! | `process`, `state_keys` | clock, supported engines, logging and panic handling; reserved keys in stored outputs |
 //! | `diagnostics` | secret redaction, suggestions, shared hints and the commands that messages print |
 //! | `model` | resource types, name conversion, tags, the detector of credentials, lifecycle requests and responses |
+//! | `catalog` | the generated types, schemas, rules and regions |
 //! | `compare` | semantic equality of property values, and the pairing of list elements |
 //! | `inputs`, `config` | autonaming and validation of resource inputs; provider configuration |
 //! | `state` | inputs and outputs to store after a write, refresh or import |
@@ -24,6 +25,7 @@
 
 pub mod adopted;
 pub mod aws;
+pub mod catalog;
 pub mod change;
 pub mod cli;
 pub mod compare;

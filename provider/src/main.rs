@@ -3,12 +3,12 @@
 use std::process::ExitCode;
 use std::sync::OnceLock;
 
-use cfn::bundle::Bundle;
 use protocol::engine::EngineClient;
 use protocol::plugin::{self, GrpcService, Plugin};
 use protocol::schema::WithSchema;
-use provider::cli::{self, Embedded, PROGRAM};
-use provider::rpc::{Catalog, InFlight, Knowledge, Provider, install_panic_hook};
+use provider::catalog::Catalog;
+use provider::cli::{self, PROGRAM};
+use provider::rpc::{InFlight, Provider, install_panic_hook};
 
 /// Property values need many small allocations; mimalloc takes less than half the instructions of the system allocator.
 #[global_allocator]
@@ -23,11 +23,7 @@ static RUN: OnceLock<(InFlight, Option<String>)> = OnceLock::new();
 
 fn main() -> ExitCode {
     if std::env::args_os().nth(1).is_some_and(|argument| cli::is_command(&argument)) {
-        let embedded = Embedded {
-            package_schema: generated::PACKAGE_SCHEMA_ZST,
-            resource_by_cfn_type: generated::resource_by_cfn,
-        };
-        return cli::run(embedded, Some(generated::resource));
+        return cli::run(Catalog::built_in());
     }
     install_panic_hook();
     // A failure leaves the inherited limit, which suffices for most runs.
@@ -63,16 +59,7 @@ fn start(plugin: Plugin) -> impl GrpcService {
 
 fn new_provider(plugin: Plugin) -> Provider {
     provider::process::log::install(plugin.arguments.verbosity);
-    let catalog = Catalog { resource: generated::resource, package_schema: generated::PACKAGE_SCHEMA_ZST };
-    let knowledge = Knowledge {
-        schema: resource_schema,
-        offered: generated::is_offered_in,
-        regions: |resource| generated::regions_offering(resource).map(Iterator::collect),
-    };
-    let provider = Provider::new(catalog, plugin.engine, &plugin.shutdown, variable)
-        .with_knowledge(knowledge)
-        .with_rules(generated::RULES)
-        .with_cfn_type_index(generated::resource_by_cfn);
+    let provider = Provider::new(Catalog::built_in(), plugin.engine, &plugin.shutdown, variable);
     let (inflight, _) = RUN.get_or_init(|| (provider.inflight(), plugin.arguments.engine));
     let shutdown = plugin.shutdown;
     tokio::spawn(async move {
@@ -82,11 +69,6 @@ fn new_provider(plugin: Plugin) -> Provider {
         }
     });
     provider
-}
-
-/// The CloudFormation schema of a type. A corrupt bundle only disables the checks that need it.
-fn resource_schema(type_name: &str) -> Option<String> {
-    Bundle::open(generated::RESOURCE_SCHEMAS_ZST).ok()?.read(type_name).ok()?
 }
 
 #[allow(clippy::disallowed_methods)] // the edge of the program

@@ -10,7 +10,8 @@ use bytes::Bytes;
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as rpc;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Knowledge, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tests::harness::cloud::Cloud;
 use tests::harness::provider::structure;
@@ -41,14 +42,9 @@ struct Meter {
 
 impl Meter {
     fn start() -> Self {
-        let catalog = Catalog { resource: generated::resource, package_schema: generated::PACKAGE_SCHEMA_ZST };
-        let schema =
-            |name: &str| cfn::bundle::Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap().read(name).unwrap();
         let variable = |name: &str| name.ends_with("HOME").then(|| HOME.with(|home| home.path().display().to_string()));
-        let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), variable)
-            .with_knowledge(Knowledge { schema, offered: generated::is_offered_in, ..Knowledge::NONE })
-            .with_rules(generated::RULES)
-            .with_cfn_type_index(generated::resource_by_cfn);
+        let provider =
+            Provider::new(Catalog::built_in(), EngineClient::detached(), &CancellationToken::new(), variable);
         let cloud = Cloud::start().unwrap();
         let settings = json!({"region": "us-east-1", "accessKey": "test", "secretKey": "test",
             "endpoints": {"cloudcontrol": cloud.url(), "sts": cloud.url()}});

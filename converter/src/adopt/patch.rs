@@ -5,9 +5,9 @@
 
 use metadata::view::Type;
 use provider::compare::input_context::InputPath;
+use provider::compare::pairing::{By, Pairs};
 use provider::model::marks::Mark;
 use provider::model::place::{Place, Shape};
-use provider::state::element_matching::{Guess, partners};
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
@@ -136,7 +136,7 @@ impl Patch<'_, '_> {
             return false;
         }
 
-        let pairs = partners(old, new, element, Guess::ByIndex, InputPath::NOWHERE);
+        let pairs = Pairs::of(old, new, (element, InputPath::NOWHERE), By::Index).into_second_indexes();
         let mut sources = vec![None; new.len()];
         for (index, partner) in pairs.iter().enumerate() {
             match partner {

@@ -47,7 +47,7 @@ impl Inventory {
             api: SdkApi::new(client.clone(), None),
             client,
             limiter: session.rate_limiter.clone(),
-            services: Services::new(session, configuration, false),
+            services: Services::new(session, configuration),
         }
     }
 

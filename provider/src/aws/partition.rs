@@ -37,7 +37,6 @@ impl Partition {
 }
 
 #[cfg(test)]
-#[cfg(feature = "embedded")]
 mod tests {
     use aws_sdk_cloudcontrol::config::endpoint::{DefaultResolver, Params, ResolveEndpoint};
 

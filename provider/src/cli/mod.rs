@@ -4,10 +4,11 @@ use std::ffi::OsStr;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use semver::Version;
 
+use crate::catalog::Catalog;
 use crate::rpc::VERSION;
 
 mod doctor;
@@ -30,18 +31,6 @@ mod switch;
 
 /// The name by which the engine finds the plugin.
 pub const PROGRAM: &str = crate::diagnostics::manual::PROGRAM;
-
-/// Finds a resource by its token, if the binary can.
-type ResourceByToken = Option<fn(&str) -> Option<metadata::view::Resource>>;
-
-/// Data that the binary embeds.
-#[derive(Debug, Clone, Copy)]
-pub struct Embedded {
-    /// The package schema, compressed with zstd.
-    pub package_schema: &'static [u8],
-    /// Finds a resource by its CloudFormation type name.
-    pub resource_by_cfn_type: fn(&str) -> Option<metadata::view::Resource>,
-}
 
 /// A Pulumi provider for AWS, written in Rust, that replaces the Go provider behind the aws-native SDKs.
 ///
@@ -140,16 +129,9 @@ pub fn is_command(argument: &OsStr) -> bool {
     })
 }
 
-/// Like [`run`], but `explain` fails, because [`Embedded`] cannot find a resource by its token.
+/// Runs the command given by the process's arguments.
 #[must_use]
-pub fn main(embedded: Embedded) -> ExitCode {
-    run(embedded, None)
-}
-
-/// Runs the command given by the process's arguments. Without `resource_by_token`, `explain` fails and `doctor`
-/// does not check the types in the state.
-#[must_use]
-pub fn run(embedded: Embedded, resource_by_token: Option<fn(&str) -> Option<metadata::view::Resource>>) -> ExitCode {
+pub fn run(catalog: Catalog) -> ExitCode {
     let plugin_usage = format!(
         "As a plugin (with --lumi, for the 2017 lumirpc protocol):\n{}",
         protocol::plugin::arguments::usage(PROGRAM)
@@ -158,15 +140,13 @@ pub fn run(embedded: Embedded, resource_by_token: Option<fn(&str) -> Option<meta
     let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     let out = &mut io::stdout().lock();
     let result = match cli.command {
-        Command::Switch(arguments) => block_on(switch::run(&arguments, resource_by_token, out)),
+        Command::Switch(arguments) => block_on(switch::run(&arguments, catalog, out)),
         Command::Install { project: true, versions } => project_install::run(&versions, out),
         Command::Install { project: false, versions } => install::install(versions, out),
         Command::Uninstall { versions } => install::uninstall(versions, out),
-        Command::Doctor { stack, strict } => block_on(doctor::run(stack.as_deref(), strict, resource_by_token, out)),
-        Command::Explain(arguments) => resource_by_token
-            .context("this build has no resource metadata; use `schema` instead")
-            .and_then(|resource_by_token| explain::run(embedded, resource_by_token, &arguments, out)),
-        Command::Schema { token, services } => schema::print(embedded, token.as_deref(), &services, out),
+        Command::Doctor { stack, strict } => block_on(doctor::run(stack.as_deref(), strict, catalog, out)),
+        Command::Explain(arguments) => explain::run(catalog, &arguments, out),
+        Command::Schema { token, services } => schema::print(catalog, token.as_deref(), &services, out),
     };
     match result {
         Err(error) if !is_broken_pipe(&error) => {

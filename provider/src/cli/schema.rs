@@ -8,7 +8,8 @@ use lowering::package::slim::select_services;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{Embedded, VERSION};
+use super::VERSION;
+use crate::catalog::Catalog;
 use crate::diagnostics::suggest::closest;
 use crate::diagnostics::{newer, unsupported_types};
 
@@ -23,10 +24,10 @@ pub(super) struct Package<'a> {
 }
 
 /// Prints the package schema with its version, limited to any `services`, or the entry that `name` selects.
-pub(super) fn print(embedded: Embedded, name: Option<&str>, services: &[String], out: &mut impl Write) -> Result<()> {
-    let json = decode(embedded)?;
+pub(super) fn print(catalog: Catalog, name: Option<&str>, services: &[String], out: &mut impl Write) -> Result<()> {
+    let json = decode(catalog)?;
     let output = if let Some(name) = name {
-        let (_, entry) = serde_json::from_slice::<Package<'_>>(&json)?.find(embedded, name)?;
+        let (_, entry) = serde_json::from_slice::<Package<'_>>(&json)?.find(catalog, name)?;
         let entry: serde_json::Value = serde_json::from_str(entry.get())?;
         serde_json::to_string_pretty(&entry)?
     } else {
@@ -39,14 +40,14 @@ pub(super) fn print(embedded: Embedded, name: Option<&str>, services: &[String],
     Ok(writeln!(out, "{output}")?)
 }
 
-pub(super) fn decode(embedded: Embedded) -> Result<Vec<u8>> {
-    zstd::decode_all(embedded.package_schema).context("the embedded schema is corrupt; reinstall the plugin")
+pub(super) fn decode(catalog: Catalog) -> Result<Vec<u8>> {
+    zstd::decode_all(catalog.package_schema).context("the embedded schema is corrupt; reinstall the plugin")
 }
 
 impl<'a> Package<'a> {
     /// Finds a token and its entry by CloudFormation name or by token, which may omit the package and `index`.
-    pub(super) fn find(&self, embedded: Embedded, name: &str) -> Result<(&'a str, &'a RawValue)> {
-        let token = (embedded.resource_by_cfn_type)(name).map_or(name, |resource| resource.token());
+    pub(super) fn find(&self, catalog: Catalog, name: &str) -> Result<(&'a str, &'a RawValue)> {
+        let token = (catalog.resource_by_cfn_type)(name).map_or(name, |resource| resource.token());
         let sections = [&self.resources, &self.functions, &self.types];
         let short = token.trim_start_matches("aws-native:").trim_start_matches("AWS::");
         let full = format!("aws-native:{}{short}", if short.contains(':') { "" } else { "index:" });

@@ -10,7 +10,8 @@ use semver::Version;
 use super::plugin_cache::{binary_in, is_this_provider};
 use super::project::{PACKAGE, Project};
 use super::stack::{Lock, Stack};
-use super::{PROGRAM, ResourceByToken, VERSION, doctor, parse_version, project_file, project_install};
+use super::{PROGRAM, VERSION, doctor, parse_version, project_file, project_install};
+use crate::catalog::Catalog;
 use crate::config::lock::{self, Setting};
 use crate::config::old_sdk;
 use crate::diagnostics::commands::Argument;
@@ -36,7 +37,7 @@ struct Plan {
     appendix: Option<(File, String)>,
 }
 
-pub(super) async fn run(arguments: &Arguments, types: ResourceByToken, out: &mut impl Write) -> Result<()> {
+pub(super) async fn run(arguments: &Arguments, catalog: Catalog, out: &mut impl Write) -> Result<()> {
     let project = project_install::find_project(arguments.version.as_ref(), !arguments.no_lock)?;
     let checked = async {
         let stacks = read_stacks(arguments).await?;
@@ -55,7 +56,7 @@ pub(super) async fn run(arguments: &Arguments, types: ResourceByToken, out: &mut
     let _ = out.write_all(&printed);
     written?;
 
-    let _ = report(&stacks, types, out).await;
+    let _ = report(&stacks, catalog, out).await;
     ensure!(
         unlocked.is_empty(),
         "the project is switched, but these stacks remain unlocked:\n  {}\nCorrect the cause, and run this command again.",
@@ -182,7 +183,7 @@ async fn lock_stacks(stacks: &mut [Stack], out: &mut Vec<u8>) -> Result<Vec<Stri
     Ok(failures)
 }
 
-async fn report(stacks: &[Stack], types: ResourceByToken, out: &mut impl Write) -> Result<()> {
+async fn report(stacks: &[Stack], catalog: Catalog, out: &mut impl Write) -> Result<()> {
     writeln!(out, "The `plugins` block switches every stack of this project, but each stack has its own lock.")?;
     for stack in stacks {
         writeln!(
@@ -194,7 +195,7 @@ async fn report(stacks: &[Stack], types: ResourceByToken, out: &mut impl Write) 
     }
 
     writeln!(out)?;
-    let outcome = doctor::report(stacks, types, out).await;
+    let outcome = doctor::report(stacks, catalog, out).await;
 
     writeln!(out, "\nNext steps:")?;
     for (index, step) in next_steps(stacks, &outcome).iter().enumerate() {

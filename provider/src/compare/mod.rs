@@ -15,7 +15,7 @@ pub mod equivalence;
 pub mod hints;
 pub mod input_context;
 pub mod matching;
-pub(crate) mod pairing;
+pub mod pairing;
 pub mod policy;
 pub mod scalars;
 mod sieve;

@@ -167,5 +167,5 @@ fn may_be_json(text: &str) -> bool {
     text.trim_start().starts_with(['{', '['])
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests;

@@ -27,7 +27,7 @@ pub fn failures(news: &Map) -> Vec<CheckFailure> {
             }
             None => value_error(key, value),
         };
-        Some(CheckFailure { property: key.clone(), reason: reason? })
+        Some(CheckFailure::invalid(key.clone(), reason?))
     };
     news.iter().filter_map(failure).collect()
 }

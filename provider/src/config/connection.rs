@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use value::Map;
 
+use super::ConfigError;
 use super::parse::{Reader, merge};
-use super::{ConfigError, Configuration, Credentials};
 
 /// The profile, the credentials file, certificate verification and S3 addressing.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,20 +31,5 @@ impl Connection {
             insecure: reader.boolean("insecure")?.unwrap_or(false),
             s3_use_path_style: reader.lenient_boolean("s3UsePathStyle")?.unwrap_or(false),
         })
-    }
-}
-
-impl From<&Configuration> for Connection {
-    fn from(configuration: &Configuration) -> Self {
-        let profile = match &configuration.credentials {
-            Credentials::Profile(name) => Some(name.clone()),
-            Credentials::Static { .. } | Credentials::WebIdentity(_) | Credentials::Default => None,
-        };
-        Self {
-            profile,
-            credentials_file: configuration.shared_credentials_file.clone(),
-            insecure: false,
-            s3_use_path_style: false,
-        }
     }
 }

@@ -6,8 +6,11 @@ use super::region;
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ConfigError {
     /// Neither configuration, environment nor profile names a region.
-    #[error("no AWS region is set; {}", set_region())]
-    MissingRegion,
+    #[error("no AWS region is set: {cause}; run `{}`, or set AWS_REGION", region::command())]
+    MissingRegion {
+        /// What the environment and the profile lack.
+        cause: String,
+    },
     /// Invalid JSON, a value of the wrong type, or an invalid endpoint or static key.
     #[error("invalid config value for '{key}': {reason}")]
     Shape {
@@ -88,17 +91,3 @@ pub enum ConfigError {
     )]
     AccountNotAllowed(String),
 }
-
-impl ConfigError {
-    /// The message of [`Self::MissingRegion`] with its cause, which the released variant has no field for.
-    pub(crate) fn missing_region_message(cause: &str) -> String {
-        format!("no AWS region is set: {cause}; {}", set_region())
-    }
-}
-
-fn set_region() -> String {
-    format!("run `{}`, or set AWS_REGION", region::command())
-}
-
-/// A description of the `region` setting.
-pub const REGION_DESCRIPTION: &str = "The AWS region, for example `us-east-1`.";

@@ -103,12 +103,12 @@ mod tests {
             (Value::from("rust-provider"), None),
         ] {
             let args = inputs(Some(value));
-            let tokens = read(&args, &BTreeMap::new(), &|_| None).ok().map(|it| it.retry_rate_tokens);
+            let tokens = read(&args, &BTreeMap::new(), None, &|_| None).ok().map(|it| it.retry_rate_tokens);
             assert_eq!((tokens, check::failures(&args).is_empty()), (expected, expected.is_some()), "{args:?}");
         }
 
         let variables = BTreeMap::from([(format!("aws-native:config:{KEY}"), VALUE.to_owned())]);
-        assert!(read(&Map::new(), &variables, &|_| None).is_ok());
+        assert!(read(&Map::new(), &variables, None, &|_| None).is_ok());
         assert_eq!(check::failures(&Map::from([("maxRetries".to_owned(), Value::from(VALUE))])).len(), 1);
     }
 

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use value::Map;
+use value::{Map, Urn};
 
 use crate::model::requests::Settings;
 
@@ -18,7 +18,7 @@ pub use credentials::Credentials;
 pub(crate) use credentials::{expand_home, home_directory};
 pub use diff::{ConfigDiff, diff};
 pub use endpoints::{Endpoints, SERVICES, shown_url};
-pub use error::{ConfigError, REGION_DESCRIPTION};
+pub use error::ConfigError;
 pub(crate) use frontend::Frontend;
 pub(crate) use ignored_rules::IgnoredRules;
 pub use secret::{NOT_SENDABLE, Secret, sendable};
@@ -60,7 +60,7 @@ mod warnings;
 /// Looks up an environment variable; empty counts as unset.
 pub type Environment<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// A validated configuration. Connection settings, such as `insecure`, are read separately.
+/// A validated configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Configuration {
     /// `region` or its environment variables. If `None`, the profile's region applies.
@@ -87,6 +87,10 @@ pub struct Configuration {
     pub skip_requesting_account_id: bool,
     /// The settings that affect the lifecycle.
     pub settings: Settings,
+    /// The settings that apply to every source of credentials.
+    pub(crate) connection: Connection,
+    /// The settings of the rules across a stack.
+    pub(crate) stack: StackSettings,
 }
 
 impl Configuration {
@@ -99,7 +103,8 @@ impl Configuration {
 /// Parses Configure's typed `args` and string `variables` (`aws-native:config:<key>`).
 ///
 /// An argument that is not null takes precedence. An empty string then counts as unset, and compound values may be JSON
-/// strings. Unknown keys are ignored, so that a stack written by another version can be destroyed.
+/// strings. Unknown keys are ignored, so that a stack written by another version can be destroyed. The URN of `provider`
+/// tells a default provider from an explicit one.
 ///
 /// # Errors
 ///
@@ -107,6 +112,7 @@ impl Configuration {
 pub fn read(
     args: &Map,
     variables: &BTreeMap<String, String>,
+    provider: Option<&Urn>,
     environment: Environment<'_>,
 ) -> Result<Configuration, ConfigError> {
     let values = parse::merge(args, variables);
@@ -146,10 +152,13 @@ pub fn read(
         settings: Settings {
             auto_naming: auto_naming::read(&reader)?,
             default_tags: tags::defaults(&reader)?,
-            ignore_tags: tags::ignored(&reader)?.with_exclusive_lists(exclusive_lists::read(&reader)?),
+            ignore_tags: tags::ignored(&reader)?,
+            exclusive_lists: exclusive_lists::read(&reader)?,
             strict: reader.boolean("strictValidation")?.unwrap_or(false),
             verify_deletes: reader.boolean("verifyDeletes")?.unwrap_or(false),
         },
+        connection: Connection::read(args, variables)?,
+        stack: StackSettings::read(args, variables, provider, &environment(inherit::VARIABLE).unwrap_or_default())?,
     })
 }
 
@@ -169,7 +178,7 @@ mod tests {
         let variables =
             variables.iter().map(|(key, text)| (format!("aws-native:config:{key}"), (*text).to_owned())).collect();
         let env = |name: &str| env.iter().find(|(key, _)| *key == name).map(|(_, text)| (*text).to_owned());
-        read(&args, &variables, &env).map_err(|error| error.to_string())
+        read(&args, &variables, None, &env).map_err(|error| error.to_string())
     }
 
     #[test]
@@ -315,7 +324,7 @@ mod tests {
         ] {
             let args = Map::from([(key.to_owned(), Value::secret(text))]);
             let variables = BTreeMap::new();
-            let error = read(&args, &variables, &|_| None).err().or_else(|| Connection::read(&args, &variables).err());
+            let error = read(&args, &variables, None, &|_| None).err();
             let message = error.map(|error| error.to_string()).unwrap_or_default();
             assert!(message.contains("secret") && !message.contains("canary"), "{key}: {message}");
         }

@@ -46,10 +46,10 @@ pub(crate) fn secrets(settings: &Map) -> Secrets {
 /// setting beside its failure, as `[secret]` if it is one.
 pub(crate) fn failures(settings: &Map) -> Vec<CheckFailure> {
     let marked = all_secret(settings);
-    let without_values = |CheckFailure { property, reason }| {
+    let without_values = |CheckFailure { property, reason, kind }| {
         let own = collect(marked.iter().filter(|(key, _)| **key == property), 0);
         let reason = own.hide(reason).replace("the secret value", "the value");
-        CheckFailure { property, reason: reason.replace("\"[secret]\"", "the value").replace("[secret]", "*") }
+        CheckFailure { property, kind, reason: reason.replace("\"[secret]\"", "the value").replace("[secret]", "*") }
     };
     check::failures(&marked).into_iter().map(without_values).collect()
 }

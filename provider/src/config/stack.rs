@@ -10,7 +10,7 @@ use super::protection::{self, Protection};
 use super::{ConfigError, IgnoredRules, inherit, parse, region, unlisted_items};
 use crate::diagnostics::commands::{Argument, ProviderFlags};
 
-/// The region that a provider had before a move by release 1.85.1001. A final `?` marks a guess.
+/// In a provider's stored inputs, the region that it had before a move. A final `?` marks a guess.
 pub(crate) const FORMER_REGION: &str = "__formerRegion";
 
 #[derive(Debug, Clone, Default, PartialEq)]

@@ -17,10 +17,7 @@ use super::manual::PROGRAM;
 
 const UNKNOWN_STACK_FLAG: &str = "--stack <STACK>";
 
-/// The value of a released constant, which cannot have a region.
-pub(crate) const CHECK_REQUESTS: &str =
-    "check the outcome with:\n    aws cloudcontrol list-resource-requests --region <REGION>";
-/// The value of a released constant, which cannot have a stack. [`Pulumi::fill_in`] names one.
+/// The step for a resource that may have changed. [`Pulumi::fill_in`] names the stack.
 pub(crate) const REFRESH_FIRST: &str =
     "run `pulumi refresh --stack <STACK>`, then retry; the provider will wait for the request if it is still running";
 
@@ -47,7 +44,7 @@ pub(crate) struct Wildcard {
 
 /// The flags with which a command reaches the resources of one provider.
 #[derive(Debug, Clone)]
-pub(crate) struct ProviderFlags {
+pub struct ProviderFlags {
     is_explicit: bool,
     /// The flags of the AWS CLI.
     location: String,

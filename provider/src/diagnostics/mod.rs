@@ -7,5 +7,4 @@ pub(crate) mod newer;
 pub mod redact;
 pub mod regions;
 pub(crate) mod suggest;
-pub(crate) mod unknown_property;
 pub mod unsupported_types;

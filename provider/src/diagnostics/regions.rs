@@ -20,16 +20,6 @@ pub fn offering(regions: &[&str]) -> Option<String> {
     })
 }
 
-/// Adds the regions that offer the type to a message that suggests another region. `None` if there is nothing to add.
-///
-/// Only for callers of the first release; the provider uses [`not_offered`].
-pub fn named(message: &str, offered_in: &[&str]) -> Option<String> {
-    const ANOTHER_REGION: &str = "use another region";
-    let regions = offering(offered_in)?;
-    let (before, after) = message.split_once(ANOTHER_REGION)?;
-    Some(format!("{before}{ANOTHER_REGION} ({regions}){after}"))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

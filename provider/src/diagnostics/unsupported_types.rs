@@ -117,7 +117,6 @@ mod tests {
     }
 
     #[test]
-    #[cfg(feature = "embedded")]
     fn equivalents_exist_and_stand_for_unsupported_types() {
         for (name, natives) in EQUIVALENTS {
             let is_deprecated = generated::resource_by_cfn(name).and_then(warning).is_some();
@@ -132,7 +131,6 @@ mod tests {
     }
 
     #[test]
-    #[cfg(feature = "embedded")]
     fn every_resource_that_lacks_a_handler_has_an_equivalent() {
         let warnings: Vec<_> = generated::resources().filter_map(warning).collect();
         assert!(warnings.iter().all(|warning| warning.contains("; use aws-native:")), "{warnings:?}");

@@ -27,7 +27,7 @@ pub(super) async fn find(arguments: Arguments<'_>, context: &Context<'_>) -> Res
     let max_scanned = arguments.integer("maxScanned", 1..=MAX_RESOURCES)?.unwrap_or(DEFAULT_MAX_SCANNED.max(limit));
     let (limit, max_scanned) = (limit as usize, max_scanned as usize);
     let filter = Filter::new(resource, arguments.object("properties")?, arguments.object("tags")?)?;
-    let mut cursor = Cursor::new(Query::new(resource, arguments.object("query")?.clone(), context.schema)?);
+    let mut cursor = Cursor::new(Query::new(resource, arguments.object("query")?.clone(), context.catalog.schema)?);
 
     // ListResources returns little more than identifiers for most types, so filtering needs a read of each resource.
     let is_match = async |id: &str| -> Result<bool, Failure> {

@@ -5,7 +5,6 @@ use metadata::view::{Resource, Type};
 use value::{Map, Value};
 
 use super::{Arguments, Context, not_found};
-use crate::aws::cloud_control::failure::aws_message;
 use crate::aws::cloud_control::message_patterns::{MAIN_ASSOCIATION, REDIRECTED, contains_any};
 use crate::aws::cloud_control::{CloudControl, CloudError, CloudErrorKind, Model, Operation};
 use crate::lifecycle::advice;
@@ -37,7 +36,7 @@ pub(super) async fn read_listed(resource: Resource, id: &str, context: &Context<
 /// Only a message that AWS is known to give counts, because any other failure may hide a resource that matches.
 fn is_foreign(error: &CloudError) -> bool {
     matches!(error.kind, CloudErrorKind::Service { .. })
-        && [REDIRECTED, MAIN_ASSOCIATION].into_iter().any(|patterns| contains_any(aws_message(error), patterns))
+        && [REDIRECTED, MAIN_ASSOCIATION].into_iter().any(|patterns| contains_any(error.aws_message(), patterns))
 }
 
 async fn read(resource: Resource, id: &str, context: &Context<'_>) -> Result<Option<Model>, CloudError> {

@@ -10,6 +10,7 @@ use crate::aws::cloud_control::AwsCloud;
 use crate::aws::identity::Session;
 use crate::aws::partition::Partition;
 use crate::aws::services::Services;
+use crate::catalog::Catalog;
 use crate::diagnostics::commands::ProviderFlags;
 use crate::model::requests::{Code, Failure};
 use crate::resources::{custom, extension, object};
@@ -36,15 +37,13 @@ pub(crate) struct Context<'a> {
     pub cloud: &'a AwsCloud,
     pub flags: &'a ProviderFlags,
     pub secret_results: &'a SecretResults,
-    pub resource_by_token: fn(&str) -> Option<Resource>,
-    pub resource_by_cfn_type: fn(&str) -> Option<Resource>,
-    pub schema: fn(&str) -> Option<String>,
+    pub catalog: &'a Catalog,
 }
 
 impl Context<'_> {
     /// Finds a resource type by its Pulumi token or its CloudFormation name.
     fn resource(&self, name: &str) -> Result<Resource, Failure> {
-        (self.resource_by_token)(name).or_else(|| (self.resource_by_cfn_type)(name)).ok_or_else(|| {
+        (self.catalog.resource)(name).or_else(|| (self.catalog.resource_by_cfn_type)(name)).ok_or_else(|| {
             if [custom::TOKEN, extension::TOKEN, object::TOKEN].contains(&name) {
                 return Failure::invalid_argument(format!("{name} is not a Cloud Control type, so AWS cannot list it"));
             }

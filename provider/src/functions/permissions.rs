@@ -39,7 +39,7 @@ pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<
     for name in types {
         // YAML programs omit the module `index`.
         let in_index = name.replacen("aws-native:", "aws-native:index:", 1);
-        let find = |token| Function::find(token, context.resource_by_token);
+        let find = |token| Function::find(token, context.catalog.resource);
         if let Some(function) = find(name).or_else(|| find(&in_index)) {
             actions.extend(function_actions(function));
             continue;

@@ -53,7 +53,7 @@ impl Inliner {
 
     fn fail(&mut self, problem: &str) {
         let property = self.path.to_string();
-        self.failures.push(CheckFailure { reason: format!("{property}: {problem}"), property });
+        self.failures.push(CheckFailure::invalid(&property, format!("{property}: {problem}")));
     }
 }
 

@@ -152,7 +152,8 @@ impl Search<'_> {
             return None;
         }
         let count = text.split('|').count();
-        let candidates = built_in_types().into_iter().filter(|resource| parts(*resource).count() == count);
+        let candidates =
+            Vec::from_iter(generated::resources()).into_iter().filter(|resource| parts(*resource).count() == count);
         let matches = candidates.filter_map(|resource| {
             let part = parts(resource).find(|part| is_exact_name(singular, resource, part))?;
             let is_confirmed = self.repeats_a_part(resource, text);
@@ -175,13 +176,6 @@ impl Search<'_> {
         let input = |name: &str| self.inputs.get(name)?.unsecret().as_str();
         parts(resource).zip(text.split('|')).any(|(name, value)| input(name) == Some(value))
     }
-}
-
-fn built_in_types() -> Vec<Resource> {
-    #[cfg(feature = "embedded")]
-    return generated::resources().collect();
-    #[cfg(not(feature = "embedded"))]
-    Vec::new()
 }
 
 fn has_separator(value: &Value) -> bool {
@@ -247,7 +241,7 @@ fn outputs(resource: Resource, named: Option<&'static str>, label: &str) -> Stri
     format!("`{}`", names.join("` or `").replace('/', "."))
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use serde_json::{Value as Json, json};
 

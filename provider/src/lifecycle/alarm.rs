@@ -77,24 +77,24 @@ impl Lifecycle<'_> {
         live: &Map,
         ignored: &IgnoreChanges,
     ) -> Unaccepted {
-        let (Some(journal), Some(run)) = (self.journal, self.run_id()) else { return Unaccepted::default() };
+        let (Some(records), Some(run)) = (self.records, self.run_id()) else { return Unaccepted::default() };
         let mut changes = state.unaccepted(program, live, Some(&run)).outside(ignored);
-        changes.entries.retain(|entry| !journal.claims.holds(&Fact::refreshed_item(entry.list, id, &entry.id)));
+        changes.entries.retain(|entry| !records.claims.holds(&Fact::refreshed_item(entry.list, id, &entry.id)));
         changes
     }
 
     /// Other callers than the engine have no drift job.
     fn run_id(self) -> Option<String> {
-        self.journal?.claims.run_id()
+        self.records?.claims.run_id()
     }
 
     /// Tells the run about the entries that this resource adds to the lists of others.
     fn announce_items(self, id: &str, program: &Map, live: &Map) {
-        let (Some(journal), cfn_type) = (self.journal, self.resource_type.cfn_type()) else { return };
+        let (Some(records), cfn_type) = (self.records, self.resource_type.cfn_type()) else { return };
         let announce = |list: &SharedList, owner: Option<&Value>, entry: &Value| {
             let owner = owner.and_then(|owner| owner.unsecret().as_str());
             if let Some(owner) = owner {
-                journal.claims.announce(Fact::refreshed_item(list, owner, list.key(entry).id()));
+                records.claims.announce(Fact::refreshed_item(list, owner, list.key(entry).id()));
             }
         };
 

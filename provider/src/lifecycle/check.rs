@@ -47,14 +47,14 @@ impl Lifecycle<'_> {
     ) -> Result<CheckResult, Failure> {
         // The tracker may add the name of an interrupted Create to the old inputs.
         let exists = is_deployed(&request.olds);
-        let named = self.journal.zip(self.resource_type.auto_name());
-        let tracker = named.map(|(journal, name)| NameTracker::begin(journal, name.property, request));
+        let named = self.records.zip(self.resource_type.auto_name());
+        let tracker = named.map(|(records, name)| NameTracker::begin(records, name.property, request));
         let checked = check_inputs(self.resource_type, request, exists, settings, self.schema().as_deref(), absent)?;
         if let Some(tracker) = tracker {
             tracker.end(&checked.inputs);
         }
-        if let Some(journal) = self.journal {
-            journal.steps.with(request.urn.as_str(), |step| step.checked(&checked.inputs));
+        if let Some(records) = self.records {
+            records.steps.with(request.urn.as_str(), |step| step.checked(&checked.inputs));
         }
         Ok(checked)
     }
@@ -101,13 +101,13 @@ fn check_inputs(
                 .and_then(|(schema, property)| schema.name_pattern(property.cfn_name())),
         };
         missing_name = naming
-            .apply_with(NameRule::of(resource_type.resource), olds, &mut news)
+            .apply(NameRule::of(resource_type.resource), olds, &mut news)
             .map_err(|error| Failure::invalid_argument(format!("failed to apply auto-naming: {error}")))?
             .filter(|_| is_required(spec.property));
     }
 
     // Check the program's tags before the defaults are merged in.
-    let mut warnings = tags::ignored::warnings(*resource_type, resource_type.tags, &news);
+    let mut warnings = tags::ignored::warnings(*resource_type, &resource_type.settings.ignore_tags, &news);
     let tag_warning = default_tags::apply(resource_type.resource, schema, &settings.default_tags, &mut news);
     warnings.extend(tag_warning.map_err(|error| Failure::invalid_argument(error.to_string()))?);
 

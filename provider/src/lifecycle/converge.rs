@@ -21,8 +21,6 @@ pub(super) enum UpdateOutcome {
         /// The model that the patch was computed from.
         base: Model,
         failure: UpdateFailure,
-        /// The token of the request, if it may still be running.
-        open_request: Option<String>,
     },
     /// Cloud Control rejected the request for the size of its patch.
     TooLarge { document: Json, error: CloudError },
@@ -99,20 +97,20 @@ pub(super) async fn converge<E>(
         };
         // A busy engine is slow to accept a message, so the request does not wait for that.
         let operation = calls.update.since(calls.started);
-        let ((), result) = tokio::join!(report, cloud.update_tracked(&operation, calls.identifier, &document));
+        let ((), result) = tokio::join!(report, cloud.update(&operation, calls.identifier, &document));
 
         match result {
             Ok(model) => return Ok(UpdateOutcome::Updated(model)),
-            Err((UpdateFailure { model: Some(current), unsettled: false, error }, _))
+            Err(UpdateFailure { model: Some(current), unsettled: false, error, .. })
                 if is_first_attempt && current != model && is_missing_path(&error) =>
             {
                 is_first_attempt = false;
                 model = current;
             }
-            Err((failure, None)) if patch_size::is_cause(&failure, &document) => {
+            Err(failure) if failure.open_request.is_none() && patch_size::is_cause(&failure, &document) => {
                 return Ok(UpdateOutcome::TooLarge { document, error: failure.error });
             }
-            Err((failure, open_request)) => return Ok(UpdateOutcome::Failed { base: model, failure, open_request }),
+            Err(failure) => return Ok(UpdateOutcome::Failed { base: model, failure }),
         }
     }
 }
@@ -149,7 +147,9 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::aws::cloud_control::tracking::{Receipt, RecordedCreate};
     use crate::aws::cloud_control::{CreateFailure, Created};
+    use crate::state::outline::Outline;
 
     /// A cloud with scripted reads and updates.
     #[derive(Default)]
@@ -161,7 +161,7 @@ mod tests {
     }
 
     impl CloudControl for Script {
-        async fn create(&self, _: &Operation<'_>, _: &Json) -> Result<Created, CreateFailure> {
+        async fn create(&self, _: &Operation<'_>, _: &Json, _: &Outline) -> (Result<Created, CreateFailure>, Receipt) {
             panic!("an update creates nothing")
         }
         async fn read(&self, _: &Operation<'_>, _: &str) -> Result<Option<Model>, CloudError> {
@@ -171,7 +171,7 @@ mod tests {
             self.sent.lock().unwrap().push(patch.clone());
             self.updates.lock().unwrap().pop_front().unwrap()
         }
-        async fn delete(&self, _: &Operation<'_>, _: &str) -> Result<(), CloudError> {
+        async fn delete(&self, _: &Operation<'_>, _: &str, _: RecordedCreate<'_>) -> Result<(), CloudError> {
             panic!("an update deletes nothing")
         }
         async fn warn(&self, _: &str, _: &str) {}
@@ -185,7 +185,7 @@ mod tests {
     }
 
     fn rejected(code: &str, message: &str, now: Option<Model>) -> Result<Model, UpdateFailure> {
-        Err(UpdateFailure { model: now, unsettled: false, error: error(code, message) })
+        Err(UpdateFailure { model: now, unsettled: false, open_request: None, error: error(code, message) })
     }
 
     async fn run(cloud: &Script, model: Model, patch: impl Fn(&Model) -> Vec<Json>) -> UpdateOutcome {

@@ -36,7 +36,7 @@ impl Lifecycle<'_> {
             cloud.warn(urn.as_str(), &warning).await;
         }
 
-        let namesake = || self.journal?.steps.namesake(resource, &inputs);
+        let namesake = || self.records?.steps.namesake(resource, &inputs);
         if preview {
             if let Some(warning) = namesake().and_then(|holder| advice::collision::warning(resource, &urn, &holder)) {
                 cloud.warn(urn.as_str(), &warning).await;
@@ -48,7 +48,7 @@ impl Lifecycle<'_> {
         let secrets = Secrets::of([&inputs]);
         let operation = operation(resource, Operation::Create, &urn, timeout, Some(&secrets));
         let cloud = ReadFallback::new(cloud, resource_type, Some(&inputs));
-        let (result, receipt) = cloud.create_tracked(&operation, &desired, &Outline::of(&inputs, object)).await;
+        let (result, receipt) = cloud.create(&operation, &desired, &Outline::of(&inputs, object)).await;
 
         let has_handler_failed = matches!(
             &result,
@@ -71,22 +71,22 @@ impl Lifecycle<'_> {
                 Err(error) => (identifier, None, format!("failed to convert value for {}: {error}", resource.token())),
             },
             Err(CreateFailure::Nothing(error)) => {
-                let plan = self.journal.and_then(|journal| journal.steps.with(urn.as_str(), |step| step.plan()));
+                let plan = self.records.and_then(|records| records.steps.with(urn.as_str(), |step| step.plan()));
                 let facts = advice::collision::Facts {
                     existence: receipt.existence,
                     namesake: namesake(),
                     replaces: plan.map(|plan| plan.id),
-                    provider: self.journal.map(|journal| journal.flags.clone()).unwrap_or_default(),
+                    provider: self.records.map(|records| records.flags.clone()).unwrap_or_default(),
                     secrets: secrets.clone(),
                 };
                 let text = self.collision_with_missing(&urn, &error);
-                let text = text.unwrap_or_else(|| advice::failed_create(resource, &urn, &inputs, &error, &facts));
+                let text = text.unwrap_or_else(|| advice::create(resource, &urn, &inputs, &error, &facts));
                 return Err(advice::to_failure(&error, format!("creating resource: {text}")));
             }
             Err(CreateFailure::Partial { identifier, model, error }) => {
                 let mut text = match receipt.creation == Creation::Unread {
-                    true => advice::unread_create(resource, &urn, &inputs, &error),
-                    false => advice::partly_created(resource, &urn, &inputs, &error),
+                    true => advice::unread_create(resource, &urn, &error),
+                    false => advice::partly_created(resource, &urn, &error),
                 };
                 if has_handler_failed && receipt.creation == Creation::Failed {
                     text.extend(advice::beyond_update::unapplied_create_only(resource, &urn, &inputs, model.as_ref()));

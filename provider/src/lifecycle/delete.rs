@@ -4,10 +4,19 @@ use metadata::view::Operation;
 use value::Map;
 
 use super::{DeleteRequest, Failure, Lifecycle, operation};
-use crate::aws::cloud_control::CloudControl;
 use crate::aws::cloud_control::tracking::RecordedCreate;
+use crate::aws::cloud_control::{CloudControl, CloudError};
 use crate::lifecycle::advice;
 use crate::state::stored::{Creation, StoredState};
+
+/// A failed Delete.
+#[derive(Debug)]
+pub struct FailedDelete {
+    /// What the engine gets.
+    pub failure: Failure,
+    /// Cloud Control's error, unless nothing was sent.
+    pub(crate) cause: Option<Box<CloudError>>,
+}
 
 impl Lifecycle<'_> {
     /// Deletes the resource whose outputs are `stored`. Deleting a missing resource succeeds.
@@ -15,10 +24,15 @@ impl Lifecycle<'_> {
     /// # Errors
     ///
     /// The ID is empty, or the delete failed, timed out or was canceled. The resource stays in the state.
-    pub async fn delete(self, request: DeleteRequest, stored: &Map, cloud: &impl CloudControl) -> Result<(), Failure> {
+    pub async fn delete(
+        self,
+        request: DeleteRequest,
+        stored: &Map,
+        cloud: &impl CloudControl,
+    ) -> Result<(), FailedDelete> {
         let resource_type = self.resource_type;
         let resource = resource_type.resource;
-        advice::check_recorded_id(resource, &request.id)?;
+        advice::check_recorded_id(resource, &request.id).map_err(|failure| FailedDelete { failure, cause: None })?;
 
         let state = StoredState::parse(resource_type, stored, None);
         let create = RecordedCreate {
@@ -32,12 +46,13 @@ impl Lifecycle<'_> {
         let ineffective_inputs =
             state.inputs().map(|inputs| advice::unseen_inputs::of_delete(resource, inputs)).unwrap_or_default();
 
-        if let Err(error) = cloud.delete_tracked(&call, &request.id, create).await {
-            let journal = self.journal.filter(|journal| journal.claims.is_deployment());
-            let is_replaced = journal.is_some_and(|it| it.steps.with(call.urn, |step| step.is_replaced(&request.id)));
-            let mut text = advice::failed_delete(resource, Some(&request.urn), &request.id, is_replaced, &error);
+        if let Err(error) = cloud.delete(&call, &request.id, create).await {
+            let records = self.records.filter(|records| records.claims.is_deployment());
+            let is_replaced = records.is_some_and(|it| it.steps.with(call.urn, |step| step.is_replaced(&request.id)));
+            let mut text = advice::delete(resource, &request.urn, &request.id, is_replaced, &error);
             text.extend(ineffective_inputs.iter().map(|note| format!("\n  note: {note}")));
-            return Err(advice::to_failure(&error, format!("deleting resource: {text}")));
+            let failure = advice::to_failure(&error, format!("deleting resource: {text}"));
+            return Err(FailedDelete { failure, cause: Some(Box::new(error)) });
         }
 
         for warning in ineffective_inputs {

@@ -96,10 +96,10 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// A caller without a journal has no steps, and sends only the program's Diff.
+    /// A caller without records has no steps, and sends only the program's Diff.
     fn kind(self, request: &DiffRequest) -> DiffKind {
-        let Some(journal) = self.journal else { return DiffKind::Program };
-        journal.steps.with(request.urn.as_str(), |step| step.classify(&request.news))
+        let Some(records) = self.records else { return DiffKind::Program };
+        records.steps.with(request.urn.as_str(), |step| step.classify(&request.news))
     }
 
     /// Any other Diff has the paths of the state, which the program may have corrected.

@@ -19,8 +19,8 @@ const CAUSE: &str = "id";
 impl Lifecycle<'_> {
     /// Plans the replacement of a missing resource. Returns whether nothing else replaces it.
     pub(super) fn replace_if_missing(self, urn: &Urn, state: &StoredState, plan: &mut Plan) -> bool {
-        if let Some(journal) = self.journal {
-            journal.steps.with(urn.as_str(), |step| step.is_missing = state.is_missing());
+        if let Some(records) = self.records {
+            records.steps.with(urn.as_str(), |step| step.is_missing = state.is_missing());
         }
         state.is_missing() && plan.replaces.is_empty() && plan.replaces.insert(CAUSE.to_owned())
     }
@@ -28,6 +28,6 @@ impl Lifecycle<'_> {
     /// The error message of a create that collided while it replaced a missing resource.
     pub(super) fn collision_with_missing(self, urn: &Urn, error: &CloudError) -> Option<String> {
         unfinished::collided_with_missing(error)
-            .filter(|_| self.journal.is_some_and(|journal| journal.steps.with(urn.as_str(), |step| step.is_missing)))
+            .filter(|_| self.records.is_some_and(|records| records.steps.with(urn.as_str(), |step| step.is_missing)))
     }
 }

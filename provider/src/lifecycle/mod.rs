@@ -25,7 +25,7 @@ use std::sync::Arc;
 use metadata::view::Resource;
 use value::{Map, Urn};
 
-use crate::aws::journal::Journal;
+use crate::aws::records::RunRecords;
 use crate::inputs::autoname::origin::NameOrigin;
 use crate::inputs::validate::{Schema, Schemas};
 use crate::model::resource_type::ResourceType;
@@ -39,13 +39,14 @@ pub use crate::model::requests::{
 use call::operation;
 pub(crate) use call::unconvertible;
 pub use check::Absence;
+pub use delete::FailedDelete;
 
 /// Check, Diff, Create, Read, Update and Delete for one resource type.
 #[derive(Clone, Copy)]
 pub struct Lifecycle<'a> {
     resource_type: ResourceType,
     schemas: &'a dyn SchemaSource,
-    journal: Option<&'a Journal>,
+    records: Option<&'a RunRecords>,
 }
 
 /// Supplies CloudFormation schemas. Parsing one is costly, so only Check, an import and an update request it.
@@ -67,14 +68,14 @@ impl SchemaSource for Option<Arc<Schema>> {
 }
 
 impl<'a> Lifecycle<'a> {
-    /// `journal` carries generated names from Check to the other operations of a step. A provider has none until it is
+    /// `records` carry generated names from Check to the other operations of a step. A provider has none until it is
     /// configured.
     pub fn new(
         resource_type: impl Into<ResourceType>,
         schemas: &'a dyn SchemaSource,
-        journal: Option<&'a Journal>,
+        records: Option<&'a RunRecords>,
     ) -> Self {
-        Self { resource_type: resource_type.into(), schemas, journal }
+        Self { resource_type: resource_type.into(), schemas, records }
     }
 
     fn schema(self) -> Option<Arc<Schema>> {
@@ -83,6 +84,6 @@ impl<'a> Lifecycle<'a> {
 
     /// The origin of the name in `inputs`, if this step's Check has found it.
     fn name_origin(self, urn: &Urn, inputs: &Map) -> Option<NameOrigin> {
-        self.journal?.steps.with(urn.as_str(), |step| step.name.as_ref()?.origin_in(inputs))
+        self.records?.steps.with(urn.as_str(), |step| step.name.as_ref()?.origin_in(inputs))
     }
 }

@@ -9,7 +9,7 @@ use super::{Code, Failure, Lifecycle, ReadFound, ReadRequest, ReadResult, operat
 use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::ending::{Cause, Ending};
 use crate::aws::cloud_control::message_patterns::may_pass;
-use crate::aws::cloud_control::{self, CloudControl, CloudError, CloudErrorKind, Created, failure};
+use crate::aws::cloud_control::{self, CloudControl, CloudError, CloudErrorKind, Created};
 use crate::compare::transforms::report;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::redact::Secrets;
@@ -129,7 +129,7 @@ async fn refresh(
             ending if state.creation() == Creation::Open && ending.disowns(state.is_identifier_chosen()) => {
                 if ending == Ending::Failed(Cause::Collision) || !matches!(cloud.find(call, &id).await, Ok(None)) {
                     let facts = collision::Facts {
-                        provider: lifecycle.journal.map(|journal| journal.flags.clone()).unwrap_or_default(),
+                        provider: lifecycle.records.map(|records| records.flags.clone()).unwrap_or_default(),
                         secrets: Secrets::of(state.inputs()),
                         ..collision::Facts::default()
                     };
@@ -242,5 +242,5 @@ fn is_lasting(error: &CloudError) -> bool {
             | ErrorClass::UnsupportedAction
             | ErrorClass::Validation
     );
-    is_refusal && !may_pass(failure::aws_message(error))
+    is_refusal && !may_pass(error.aws_message())
 }

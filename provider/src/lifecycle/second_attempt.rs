@@ -7,6 +7,7 @@ use metadata::view::Resource;
 
 use super::advice::refusal;
 use super::converge::{Calls, Prepared, UpdateOutcome, converge};
+use crate::aws::cloud_control::UpdateFailure;
 use crate::aws::cloud_control::{CloudControl, Model};
 use crate::change::patch::document::Patch;
 
@@ -25,7 +26,9 @@ pub(super) async fn converge_or_omit<E>(
         warning,
     };
     let first = converge(cloud, calls, model, |model| patch(model, None).map(prepared)).await?;
-    let UpdateOutcome::Failed { base, failure: refused, open_request: None } = &first else { return Ok(first) };
+    let UpdateOutcome::Failed { base, failure: refused @ UpdateFailure { open_request: None, .. } } = &first else {
+        return Ok(first);
+    };
     let Some(message) = refusal::message(refused) else { return Ok(first) };
 
     // The handler may have applied a part of the first attempt.
@@ -48,10 +51,10 @@ pub(super) async fn converge_or_omit<E>(
         updated @ UpdateOutcome::Updated(_) => updated,
         nothing @ UpdateOutcome::Nothing(_) if !spared.is_empty() => nothing,
         // The state must account for the effects of both attempts.
-        UpdateOutcome::Failed { mut failure, open_request, .. } => {
+        UpdateOutcome::Failed { mut failure, .. } => {
             failure.error.accepted |= refused.error.accepted;
             failure.model = failure.model.or_else(|| refused.model.clone().filter(|_| !failure.unsettled));
-            UpdateOutcome::Failed { base: base.clone(), failure, open_request }
+            UpdateOutcome::Failed { base: base.clone(), failure }
         }
         UpdateOutcome::Nothing(_)
         | UpdateOutcome::TooLarge { .. }

@@ -66,20 +66,8 @@ fn is_unsupported(error: &CloudError) -> bool {
 
 #[deny(clippy::missing_trait_methods, reason = "a default method would bypass that of the wrapped cloud")]
 impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
-    async fn create(&self, operation: &Operation<'_>, desired: &Json) -> Result<Created, CreateFailure> {
-        self.create_tracked(operation, desired, &Outline::default()).await.0
-    }
-
     async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
         Ok(self.find(operation, identifier).await?.map(|found| found.model))
-    }
-
-    async fn update(&self, operation: &Operation<'_>, identifier: &str, patch: &Json) -> Result<Model, UpdateFailure> {
-        self.update_tracked(operation, identifier, patch).await.map_err(|(failure, _)| failure)
-    }
-
-    async fn delete(&self, operation: &Operation<'_>, identifier: &str) -> Result<(), CloudError> {
-        self.cloud.delete(operation, identifier).await
     }
 
     async fn warn(&self, urn: &str, message: &str) {
@@ -98,13 +86,13 @@ impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
         self.cloud.debug(urn, message).await;
     }
 
-    async fn create_tracked(
+    async fn create(
         &self,
         operation: &Operation<'_>,
         desired: &Json,
         sent: &Outline,
     ) -> (Result<Created, CreateFailure>, Receipt) {
-        let (result, receipt) = self.cloud.create_tracked(operation, desired, sent).await;
+        let (result, receipt) = self.cloud.create(operation, desired, sent).await;
         let result = result.or_else(|failure| match &failure {
             CreateFailure::Partial { identifier, error, .. } => self.substitute(identifier, error).ok_or(failure),
             CreateFailure::Nothing(_) => Err(failure),
@@ -117,32 +105,27 @@ impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
         found.or_else(|error| self.substitute(identifier, &error).map(Some).ok_or(error))
     }
 
-    async fn update_tracked(
-        &self,
-        operation: &Operation<'_>,
-        identifier: &str,
-        patch: &Json,
-    ) -> Result<Model, (UpdateFailure, Option<String>)> {
-        self.cloud.update_tracked(operation, identifier, patch).await.or_else(|(failure, open_request)| {
+    async fn update(&self, operation: &Operation<'_>, identifier: &str, patch: &Json) -> Result<Model, UpdateFailure> {
+        self.cloud.update(operation, identifier, patch).await.or_else(|failure| {
             let has_no_read = failure.model.is_none() && self.is_unreadable.load(Ordering::Relaxed);
             let Some(live) = self.model(identifier).filter(|_| has_no_read) else {
-                return Err((failure, open_request));
+                return Err(failure);
             };
             // Of an accepted update, only the read that follows its success can be unsupported.
             let accepted = patch.as_array().filter(|_| failure.error.accepted && is_unsupported(&failure.error));
             let after = accepted.and_then(|operations| verify::applied(&live, operations).ok());
             // No read can settle a failure, so the state keeps the old inputs and the next run repeats the update.
-            after.ok_or((UpdateFailure { unsettled: false, ..failure }, open_request))
+            after.ok_or(UpdateFailure { unsettled: false, ..failure })
         })
     }
 
-    async fn delete_tracked(
+    async fn delete(
         &self,
         operation: &Operation<'_>,
         identifier: &str,
         create: RecordedCreate<'_>,
     ) -> Result<(), CloudError> {
-        self.cloud.delete_tracked(operation, identifier, create).await
+        self.cloud.delete(operation, identifier, create).await
     }
 
     async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> Ending {

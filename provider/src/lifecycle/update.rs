@@ -269,12 +269,13 @@ impl<T: CloudControl> Updater<'_, T> {
             UpdateOutcome::TooLarge { document, error } => {
                 return Err(advice::patch_size::failure(resource, &self.request.urn, &document, &error).into());
             }
-            UpdateOutcome::Failed { base, failure, open_request } => {
-                let open_request = open_request.or(still_open.filter(|_| !failure.error.accepted).map(str::to_owned));
+            UpdateOutcome::Failed { base, mut failure } => {
+                let still_open = still_open.filter(|_| !failure.error.accepted).map(str::to_owned);
+                failure.open_request = failure.open_request.or(still_open);
                 let restored = restored.and_then(|(restored, model)| {
                     self.idle_without_mark(&state, write, retry, &model).map(|_| restored)
                 });
-                let (partial, message) = self.failed(&state, write, &base, failure, open_request, restored)?;
+                let (partial, message) = self.failed(&state, write, &base, failure, restored)?;
                 (partial, Some(message))
             }
         };
@@ -504,18 +505,16 @@ impl<T: CloudControl> Updater<'_, T> {
         write: Write<'_>,
         base: &Model,
         failure: UpdateFailure,
-        open_request: Option<String>,
         restored: Option<Restored>,
     ) -> Result<(StoredState, String), Failure> {
-        let UpdateFailure { model, unsettled, error } = failure;
+        let UpdateFailure { model, unsettled, open_request, error } = failure;
         let (resource, urn) = (self.resource_type.resource, &self.request.urn);
         let plan = obstacles::without_final_newlines(resource, &self.plan, write.live, write.new);
         let mut text = match unsettled && matches!(error.kind, CloudErrorKind::TimedOut) {
             true => advice::unsettled_update(resource, &plan, urn, &error),
-            false => advice::failed_update(
-                Attempt { resource, urn, plan: &plan, order: self.order(), write: Some(write) },
-                &error,
-            ),
+            false => {
+                advice::update(Attempt { resource, urn, plan: &plan, order: self.order(), write: Some(write) }, &error)
+            }
         };
         text.extend(restored.map(|restored| held_stack::only_restores(resource, &restored.paths, &error)));
         let reads = model.iter().chain([base]).filter_map(|model| self.live(model).ok());
@@ -536,7 +535,7 @@ impl<T: CloudControl> Updater<'_, T> {
 fn preview(resource_type: ResourceType, mut outputs: Map, sides: &Sides<'_>, plan: &Plan) -> Map {
     // An update that only corrects the state changes nothing in AWS, so its dependents must not see unknown outputs.
     if plan.detailed.is_empty() && (plan.record_only || sides.adoption.is_some()) && !sides.state.is_unsettled() {
-        outputs = state::outputs_of(resource_type, outputs, Map::clone(&sides.news));
+        outputs = state::outputs(resource_type, outputs, Map::clone(&sides.news));
         outputs.retain(|name, _| !state_keys::is_reserved(name));
         return outputs;
     }

@@ -198,7 +198,6 @@ mod tests {
         assert!(!is_global("AWS::Route53Resolver::ResolverRule") && !is_global("AWS::RDS::DBCluster"));
     }
 
-    #[cfg(feature = "embedded")]
     #[test]
     fn every_entry_names_an_existing_type() {
         let derived = DERIVED_IDENTIFIERS.map(|(name, _)| name);

@@ -64,7 +64,7 @@ pub(crate) fn value_at<'v>(inputs: &'v Map, path: &str) -> Option<&'v Value> {
     Some(value).filter(|value| !value.is_null())
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use super::*;
 

@@ -58,7 +58,8 @@ pub struct Entries {
 impl Object {
     /// Returns the root object of a resource type.
     pub fn of(resource_type: impl Into<ResourceType>) -> Self {
-        let ResourceType { resource, tags: rules } = resource_type.into();
+        let ResourceType { resource, settings } = resource_type.into();
+        let rules = &settings.ignore_tags;
         let tags = resource.tags().filter(|tags| match tags.style {
             TagsStyle::NestedKeyValueArrayWithResourceType => false,
             TagsStyle::Unknown

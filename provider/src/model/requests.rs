@@ -4,6 +4,8 @@ use std::time::Duration;
 
 use value::{Map, Urn};
 
+use super::tags::{DefaultTags, TagRules};
+
 /// A failed lifecycle request.
 #[derive(Debug, Clone, thiserror::Error)]
 pub enum Failure {
@@ -79,13 +81,27 @@ pub struct Settings {
     /// `autoNaming`, if configured.
     pub auto_naming: Option<AutoNamingSettings>,
     /// `defaultTags`: tags to add to resources whose tag format is supported.
-    pub default_tags: crate::model::tags::DefaultTags,
+    pub default_tags: DefaultTags,
     /// `ignoreTags`: tags that are managed elsewhere.
-    pub ignore_tags: crate::model::tags::TagRules,
+    pub ignore_tags: TagRules,
+    /// `exclusiveLists`: the CloudFormation types in whose shared lists a foreign entry is drift.
+    pub exclusive_lists: Vec<&'static str>,
     /// `strictValidation`: schema violations are failures instead of warnings.
     pub strict: bool,
     /// `verifyDeletes`: read a resource once after deleting it.
     pub verify_deletes: bool,
+}
+
+impl Settings {
+    /// Those of a provider that sets nothing.
+    pub const DEFAULT: &'static Self = &Self {
+        auto_naming: None,
+        default_tags: DefaultTags::new(),
+        ignore_tags: TagRules::new(Vec::new(), Vec::new()),
+        exclusive_lists: Vec::new(),
+        strict: false,
+        verify_deletes: false,
+    };
 }
 
 /// The provider's own naming options.
@@ -152,6 +168,35 @@ pub struct CheckFailure {
     pub property: String,
     /// The error message, including the path.
     pub reason: String,
+    /// What later steps need to know about the failure.
+    pub kind: FailureKind,
+}
+
+/// The kind of a [`CheckFailure`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FailureKind {
+    /// A required input is absent.
+    Missing,
+    /// The type has no such input, and nothing explains why.
+    Unknown {
+        /// Whether the reason suggests an input with a similar name.
+        has_suggestion: bool,
+    },
+    /// Any other failure.
+    Invalid,
+}
+
+impl CheckFailure {
+    /// A failure of the kind [`FailureKind::Invalid`].
+    pub(crate) fn invalid(property: impl Into<String>, reason: impl Into<String>) -> Self {
+        Self { property: property.into(), reason: reason.into(), kind: FailureKind::Invalid }
+    }
+
+    /// Proposes `name` in place of an unknown input.
+    pub(crate) fn suggest(&mut self, name: &str) {
+        self.reason += &format!("; did you mean {name:?}?");
+        self.kind = FailureKind::Unknown { has_suggestion: true };
+    }
 }
 
 /// Diff: compares new inputs with the state.
@@ -218,8 +263,6 @@ pub struct CreateRequest {
     pub properties: Map,
     /// `customTimeouts.create`.
     pub timeout: Option<Duration>,
-    /// Ignored: partial state does not depend on a refresh before the next update.
-    pub reads_first: bool,
     /// Whether this is a preview.
     pub preview: bool,
 }
@@ -279,8 +322,6 @@ pub struct UpdateRequest {
     pub ignore_changes: Vec<String>,
     /// `customTimeouts.update`.
     pub timeout: Option<Duration>,
-    /// Ignored: partial state does not depend on a refresh before the next update.
-    pub reads_first: bool,
     /// Whether this is a preview.
     pub preview: bool,
 }

@@ -1,24 +1,31 @@
-//! A resource type combined with the provider's tag configuration.
+//! A resource type combined with the provider's settings.
 
 use std::ops::Deref;
 
 use metadata::view::Resource;
 
-use crate::model::tags::TagRules;
+use crate::model::requests::Settings;
 
-/// A resource type's metadata and the provider's tag rules.
+/// A resource type's metadata and the provider's settings.
 #[derive(Debug, Clone, Copy)]
 pub struct ResourceType {
     /// The type's metadata.
     pub resource: Resource,
-    /// The tags to ignore, and the default tags.
-    pub tags: &'static TagRules,
+    /// The settings of the provider that manages the resource.
+    pub settings: &'static Settings,
 }
 
-/// Ignores only `aws:` tags.
+impl ResourceType {
+    /// Whether a foreign entry in one of the type's shared lists is drift.
+    pub(crate) fn has_exclusive_lists(self) -> bool {
+        self.settings.exclusive_lists.contains(&self.cfn_type())
+    }
+}
+
+/// Uses the default settings.
 impl From<Resource> for ResourceType {
     fn from(resource: Resource) -> Self {
-        Self { resource, tags: TagRules::AWS }
+        Self { resource, settings: Settings::DEFAULT }
     }
 }
 

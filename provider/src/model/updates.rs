@@ -124,7 +124,7 @@ pub(crate) fn resolve(resource: Resource, path: &str) -> Option<Target> {
     Some(Target { path, property, place })
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use super::*;
     use crate::model::marks::Mark;

@@ -50,7 +50,7 @@ fn parse(line: &'static str) -> Option<Row> {
     Some(Row { kind, cfn_type: cells.nth(1)?, path: cells.next()? })
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use super::*;
     use crate::model::marks::Mark;

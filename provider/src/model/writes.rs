@@ -137,7 +137,7 @@ fn has_entry(table: &[(&str, &[&str])], cfn_type: &str, property: &str) -> bool 
     table.iter().any(|(name, properties)| *name == cfn_type && properties.contains(&property))
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use super::*;
 

@@ -11,7 +11,7 @@ use super::layout::{self, PROJECT_FILE};
 use super::{Arguments, MAX_SCHEMA_BYTES, PackageError};
 use crate::aws::identity::{self, Resolver};
 use crate::aws::services::Services;
-use crate::config::{self, Connection};
+use crate::config;
 
 /// The schemas that have been read, and the number of bytes read, which is limited.
 #[derive(Debug, Default)]
@@ -160,13 +160,12 @@ fn connect(
     let settings: BTreeMap<_, _> =
         flags.into_iter().filter_map(|(key, flag)| Some((key.to_owned(), flag.clone()?))).collect();
     let no_args = value::Map::new();
-    let configuration = config::read(&no_args, &settings, &variables)?;
-    let connection = Connection::read(&no_args, &settings)?;
-    if arguments.region.is_none() && Resolver::load(&connection, &variables).fallback_region().is_none() {
+    let configuration = config::read(&no_args, &settings, None, &variables)?;
+    if arguments.region.is_none() && Resolver::load(&configuration.connection, &variables).fallback_region().is_none() {
         return Err("no region is set".into());
     }
-    let session = identity::connect_with(&configuration, &connection, &variables, warnings)?;
-    Ok(Services::new(&session, &configuration, connection.s3_use_path_style))
+    let session = identity::connect(&configuration, &variables, warnings)?;
+    Ok(Services::new(&session, &configuration))
 }
 
 /// Opens a regular file. A named pipe could block forever.

@@ -152,7 +152,6 @@ impl<R: Read> Read for Edited<R> {
 }
 
 #[cfg(test)]
-#[cfg(feature = "embedded")]
 mod tests {
     use std::collections::BTreeSet;
 

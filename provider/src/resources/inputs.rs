@@ -43,7 +43,7 @@ pub(super) fn is_unknown(inputs: &Map, name: &str) -> bool {
 }
 
 pub(super) fn invalid(property: &str, reason: impl Into<String>) -> CheckFailure {
-    CheckFailure { property: property.to_owned(), reason: reason.into() }
+    CheckFailure::invalid(property, reason)
 }
 
 /// Returns the inputs of the last operation: the state's checkpoint, or else the engine's copy.

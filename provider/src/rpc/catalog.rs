@@ -11,19 +11,10 @@ use super::{Provider, VERSION};
 use crate::diagnostics::{newer, unsupported_types};
 use crate::inputs::validate::Schema;
 use crate::lifecycle::{Lifecycle, SchemaSource};
+use crate::model::requests::Settings;
 use crate::model::resource_type::ResourceType;
-use crate::model::tags::TagRules;
 use crate::resources::extension::{self, Extension};
 use crate::resources::{Kind, custom, object};
-
-/// The generated resource types of the built-in package, and its schema.
-#[derive(Debug, Clone, Copy)]
-pub struct Catalog {
-    /// Finds a resource type by its Pulumi token.
-    pub resource: fn(&str) -> Option<Resource>,
-    /// The package schema, one zstd frame with the size of its content.
-    pub package_schema: &'static [u8],
-}
 
 impl Kind {
     /// Nulls are data in the free-form properties of Cloud Control resources.
@@ -45,13 +36,13 @@ impl Kind {
 impl Provider {
     /// Resolves a resource token. `noun` starts the `NotFound` message, whose capitalization follows the Go provider.
     pub(super) fn kind(&self, token: &str, noun: &str) -> Result<Kind, Status> {
-        let tags = self.run().configured.get().map_or(TagRules::AWS, |configured| configured.tags);
+        let settings = self.run().configured.get().map_or(Settings::DEFAULT, |configured| configured.settings);
         match (self.resource(token), token) {
-            (Some(resource), _) => Ok(Kind::Standard(ResourceType { resource, tags })),
+            (Some(resource), _) => Ok(Kind::Standard(ResourceType { resource, settings })),
             (None, extension::TOKEN) => Ok(Kind::Extension(Extension {
-                tags,
-                embedded_schema: self.knowledge.schema,
-                built_in: self.resource_by_cfn_type,
+                settings,
+                embedded_schema: self.catalog.schema,
+                built_in: self.catalog.resource_by_cfn_type,
             })),
             (None, custom::TOKEN) => Ok(Kind::Custom),
             (None, object::TOKEN) => Ok(Kind::Object),
@@ -71,7 +62,7 @@ impl Provider {
 
     /// Returns a lookup by CloudFormation type name, which prefers a parameterized package's version of a type.
     pub(super) fn cfn_type_index(&self) -> impl Fn(&str) -> Option<Resource> + Send + Sync + use<> {
-        let (packages, built_in) = (self.run().packages.clone(), self.resource_by_cfn_type);
+        let (packages, built_in) = (self.run().packages.clone(), self.catalog.resource_by_cfn_type);
         move |name| packages.find_type(name).map(|ty| ty.resource).or_else(|| built_in(name))
     }
 
@@ -79,7 +70,7 @@ impl Provider {
     pub(super) fn resource_schema(&self, resource: Resource) -> Option<String> {
         match self.run().packages.find_type(resource.token()) {
             Some(ty) => Some(ty.json.clone()),
-            None => (self.knowledge.schema)(resource.cfn_type()),
+            None => (self.catalog.schema)(resource.cfn_type()),
         }
     }
 
@@ -88,7 +79,7 @@ impl Provider {
         resource_type: ResourceType,
         configured: Option<&'a Configured>,
     ) -> Lifecycle<'a> {
-        Lifecycle::new(resource_type, self, configured.map(|configured| &*configured.journal))
+        Lifecycle::new(resource_type, self, configured.map(|configured| &*configured.records))
     }
 
     pub(super) fn unknown_token(&self, noun: &str, token: &str) -> Status {

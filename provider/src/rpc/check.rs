@@ -16,6 +16,7 @@ use crate::diagnostics::{newer, unsupported_types};
 use crate::inputs::validate::rules::{Layout, Subject};
 use crate::inputs::{assets, composite_ids};
 use crate::lifecycle::{Absence, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
+use crate::model::requests::FailureKind;
 use crate::process::clock;
 use crate::resources::Kind;
 use crate::resources::{custom, extension, object};
@@ -84,7 +85,7 @@ impl Provider {
             _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, ..CheckResult::default() }),
             Kind::Standard(resource_type) => {
                 let region = configured.map(|configured| configured.session.region.as_str());
-                let offered_in = self.knowledge.alternative_regions(*resource_type, region);
+                let offered_in = self.catalog.alternative_regions(*resource_type, region);
                 let absent =
                     region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
                 self.warn(&request.urn, unsupported_types::warning(*resource_type).as_slice()).await;
@@ -97,7 +98,7 @@ impl Provider {
                 lifecycle.check_in_place(&mut check, settings, absent)
             }
             Kind::Extension(extension) => {
-                extension.check(&mut check, settings, configured.map(|configured| &*configured.journal))
+                extension.check(&mut check, settings, configured.map(|configured| &*configured.records))
             }
             // The converter's import lacks the bucket, which the first program supplies.
             Kind::Custom if is_import => Ok(CheckResult { inputs: check.news, failures, ..CheckResult::default() }),
@@ -119,7 +120,7 @@ impl Provider {
         let olds = if is_new { Map::new() } else { check.olds };
         // AWS has returned the inputs of an import, so it accepts them.
         if !is_import {
-            let ignored = configured.map(|configured| &configured.stack_settings.ignored_rules);
+            let ignored = configured.map(|configured| &configured.configuration.stack.ignored_rules);
             self.check_rules(kind, &urn, &olds, settings, ignored, &mut checked);
             if let Kind::Standard(resource_type) = kind
                 && !ignored.is_some_and(|ignored| ignored.ignores(composite_ids::RULE, &urn))
@@ -128,13 +129,16 @@ impl Provider {
             }
         }
         force_destroy.into_iter().for_each(|force_destroy| force_destroy.check(kind, &mut checked));
-        if matches!(kind, Kind::Standard(_)) && urn.type_token().starts_with("aws-native:") {
-            newer::advise_on_input(checked.failures.iter_mut().map(|failure| &mut failure.reason));
+        if matches!(kind, Kind::Standard(_))
+            && urn.type_token().starts_with("aws-native:")
+            && let Some(failure) = checked.failures.iter_mut().find(|it| matches!(it.kind, FailureKind::Unknown { .. }))
+        {
+            failure.reason += &newer::input_advice();
         }
 
         if let Some(stack) = stack {
             stack.after_check(&urn, olds, checked.findings);
-            if let (Kind::Standard(it), false, true) = (kind, is_new || is_import, stack.journal.claims.is_deployment())
+            if let (Kind::Standard(it), false, true) = (kind, is_new || is_import, stack.records.claims.is_deployment())
             {
                 listed::mark(it.cfn_type(), &mut checked.inputs);
             }

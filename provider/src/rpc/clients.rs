@@ -11,22 +11,22 @@ use crate::aws::cloud_control::failure::Location;
 use crate::aws::cloud_control::sdk::SdkApi;
 use crate::aws::cloud_control::tap::Tapped;
 use crate::aws::identity::Session;
-use crate::aws::journal::Journal;
+use crate::aws::records::RunRecords;
 use crate::aws::services::Services;
-use crate::config::{Configuration, Connection, region};
+use crate::config::{Configuration, region};
 
 impl Provider {
     /// The clients for a resource in `region`. Those of another region than the provider's create nothing, so they need
     /// no journal.
     pub(super) fn clients(&self, configured: &Configured, region: &str) -> Arc<Clients> {
-        let Configured { configuration, connection, session, .. } = configured;
+        let Configured { configuration, session, .. } = configured;
         if region::is_same(region, &session.region) {
             return configured.home.clone();
         }
         let mut others = configured.other_regions.lock().unwrap_or_else(PoisonError::into_inner);
         let connect = || {
             let session = Arc::new(session.in_region(region, configuration));
-            self.new_clients(&self.run(), configuration, connection, session, Arc::new(Journal::off()))
+            self.new_clients(&self.run(), configuration, session, Arc::default())
         };
         others.entry(region.to_owned()).or_insert_with(connect).clone()
     }
@@ -35,9 +35,8 @@ impl Provider {
         &self,
         run: &Run,
         configuration: &Configuration,
-        connection: &Connection,
         session: Arc<Session>,
-        journal: Arc<Journal>,
+        records: Arc<RunRecords>,
     ) -> Arc<Clients> {
         let location = Location {
             region: Some(session.region.clone()),
@@ -45,11 +44,11 @@ impl Provider {
             caller: session.known_caller().map(str::to_owned),
         };
         let api = Tapped(SdkApi::new(session.cloud_control.clone(), configuration.role_arn.clone()));
-        let services = Services::new(&session, configuration, connection.s3_use_path_style);
+        let services = Services::new(&session, configuration);
         let cloud = Cloud::new(api, location, self.notices(run), run.operations.clone(), configuration.attempts())
             .with_explicit_attempts(configuration.max_attempts.is_some())
             .with_handler_role(configuration.role_arn.as_deref())
-            .with_journal(journal)
+            .with_records(records)
             .with_warning_filter(run.once.clone())
             .verifying_deletes(configuration.settings.verify_deletes)
             .with_types(self.cfn_type_index())

@@ -10,13 +10,11 @@ use value::{Map, Urn};
 use super::configured::Configured;
 use super::run::Run;
 use super::{Provider, decode, diff, pb, status};
-use crate::aws::identity::{self, IdentityError};
+use crate::aws::identity;
 use crate::aws::journal::claims::{Caller, Claims};
-use crate::aws::journal::{self, Journal, Place};
-use crate::config::{
-    self, ConfigError, Configuration, Connection, Credentials, Frontend, StackSettings, lock, protection, redaction,
-    region,
-};
+use crate::aws::journal::{self, Place};
+use crate::aws::records::RunRecords;
+use crate::config::{self, Configuration, Connection, Credentials, Frontend, lock, protection, redaction, region};
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::redact::Secrets;
 use crate::lifecycle::CheckFailure;
@@ -131,17 +129,9 @@ impl Provider {
     ) -> Result<pb::ConfigureResponse, Status> {
         #[allow(deprecated)] // older engines send nothing else
         let variables = request.variables.iter().map(|(key, text)| (key.clone(), text.clone())).collect();
-        let configuration =
-            config::read(args, &variables, &self.variables).map_err(|error| status::configuration(&error))?;
-        let connection = Connection::read(args, &variables).map_err(|error| status::configuration(&error))?;
         let urn = request.urn.as_deref().and_then(|urn| Urn::parse(urn).ok());
-        let stack_settings = StackSettings::read(
-            args,
-            &variables,
-            urn.as_ref(),
-            &(self.variables)(config::inherit::VARIABLE).unwrap_or_default(),
-        )
-        .map_err(|error| status::configuration(&error))?;
+        let configuration = config::read(args, &variables, urn.as_ref(), &self.variables);
+        let configuration = configuration.map_err(|error| status::configuration(&error))?;
 
         // A new provider's ID is unknown in a preview. The empty ID matches no journal entry.
         let unknown = value::Unknown::String.sentinel();
@@ -153,16 +143,11 @@ impl Provider {
         match run.configured.get() {
             None => {
                 run.configured.set_secrets(redaction::connection_secrets(args));
-                let settings = (configuration, connection, stack_settings);
-                let configured = self.configure_with(&run, settings, secrets, urn.as_ref(), provider_id.clone());
+                let configured = self.configure_with(&run, configuration, secrets, urn.as_ref(), provider_id.clone());
                 run.configured.set(Box::pin(configured).await?);
             }
-            Some(current)
-                if current.configuration == configuration
-                    && current.connection == connection
-                    && current.stack_settings == stack_settings =>
-            {
-                current.journal.reopen(provider_id.clone())
+            Some(current) if current.configuration == configuration => {
+                current.records.journal.reopen(provider_id.clone())
             }
             Some(_) => {
                 return Err(Status::failed_precondition(
@@ -173,11 +158,11 @@ impl Provider {
         }
         if let Some(configured) = run.configured.get() {
             let engine = self.engine.address();
-            configured.journal.claims.begin_run(provider_id.as_deref(), engine.as_deref(), self.caller(&configured));
+            configured.records.claims.begin_run(provider_id.as_deref(), engine.as_deref(), self.caller(&configured));
             for fact in run.refreshed.get().into_iter().flatten() {
-                configured.journal.claims.announce(fact.clone());
+                configured.records.claims.announce(fact.clone());
             }
-            configured.journal.infer_stack(request.urn.as_deref().unwrap_or_default());
+            configured.records.journal.infer_stack(request.urn.as_deref().unwrap_or_default());
         }
         Ok(pb::ConfigureResponse {
             accept_secrets: true,
@@ -191,21 +176,15 @@ impl Provider {
     async fn configure_with(
         &self,
         run: &Run,
-        (configuration, connection, stack_settings): (Configuration, Connection, StackSettings),
+        configuration: Configuration,
         secrets: &Secrets,
         urn: Option<&Urn>,
         provider: Option<String>,
     ) -> Result<Configured, Status> {
         let mut warnings = Vec::new();
-        let session = match identity::connect_with(&configuration, &connection, &self.variables, &mut warnings) {
-            Ok(session) => session,
-            Err(IdentityError::Config(ConfigError::MissingRegion)) => {
-                let cause = identity::Resolver::load(&connection, &self.variables).missing_region_cause();
-                return Err(status::missing_region(&cause));
-            }
-            Err(error) => return Err(status::identity(&error)),
-        };
-        warnings.extend(stack_settings.ignored_rules.warnings(|| self.rules.names().collect()));
+        let session = identity::connect(&configuration, &self.variables, &mut warnings);
+        let session = session.map_err(|error| status::identity(&error))?;
+        warnings.extend(configuration.stack.ignored_rules.warnings(|| self.rules.names().collect()));
         self.warn_about_settings("", warnings, secrets).await;
         session.send_warnings_to(self.notices(run));
 
@@ -219,29 +198,27 @@ impl Provider {
         }
 
         // The leak is small, because a run is configured once.
-        let tags = configuration.settings.ignore_tags.with_defaults(&configuration.settings.default_tags).leaked();
-        let mut journal = self.open_journal(&configuration, &session.region, provider).await;
-        journal.flags = stack_settings.flags(urn, &session.region, connection.profile.as_deref());
-        let journal = Arc::new(journal);
-        self.inflight.set_journal(journal.clone());
+        let settings = Box::leak(Box::new(configuration.settings.clone()));
+        let flags = configuration.stack.flags(urn, &session.region, configuration.connection.profile.as_deref());
+        let records =
+            Arc::new(RunRecords { flags, ..self.open_records(&configuration, &session.region, provider).await });
+        self.inflight.set_records(records.clone());
         let session = Arc::new(session);
-        let home = self.new_clients(run, &configuration, &connection, session.clone(), journal.clone());
+        let home = self.new_clients(run, &configuration, session.clone(), records.clone());
         Ok(Configured {
             configuration,
-            connection,
-            stack_settings,
             frontend: Frontend::detect(&self.variables),
             account: OnceCell::new_with(session.known_account().map(|account| Some(account.to_owned()))),
             session,
             home,
             other_regions: Default::default(),
-            tags,
-            journal,
+            settings,
+            records,
         })
     }
 
-    /// Opens the create journal for this program, backend, region and endpoint.
-    async fn open_journal(&self, configuration: &Configuration, region: &str, provider: Option<String>) -> Journal {
+    /// Opens the records of a run for this program, backend, region and endpoint.
+    async fn open_records(&self, configuration: &Configuration, region: &str, provider: Option<String>) -> RunRecords {
         let folder = journal::location::folder(&self.variables).filter(|_| !self.is_lumi);
         let place = Place {
             // The engine starts plugins in the program's directory. Handshake reports the plugin's own directory.
@@ -252,8 +229,8 @@ impl Provider {
             provider,
         };
         let lasting = place.lasting(&self.variables);
-        let open = move || Journal::open_with_former(folder, &lasting, &place, crate::process::clock::now);
-        tokio::task::spawn_blocking(open).await.unwrap_or_else(|_| Journal::off())
+        let open = move || RunRecords::open(folder, &lasting, &place, crate::process::clock::now);
+        tokio::task::spawn_blocking(open).await.unwrap_or_default()
     }
 
     /// The custom Cloud Control endpoint, or an empty string.

@@ -8,17 +8,15 @@ use tokio::sync::OnceCell;
 use super::run::Run;
 use crate::aws::Clients;
 use crate::aws::identity::Session;
-use crate::aws::journal::Journal;
-use crate::config::{Configuration, Connection, Frontend, StackSettings};
+use crate::aws::records::RunRecords;
+use crate::config::{Configuration, Frontend};
 use crate::diagnostics::redact::Secrets;
-use crate::model::tags::TagRules;
+use crate::model::requests::Settings;
 use crate::stack::{RegionalClients, Stack};
 
 /// A configured provider.
 pub(super) struct Configured {
     pub(super) configuration: Configuration,
-    pub(super) connection: Connection,
-    pub(super) stack_settings: StackSettings,
     pub(super) frontend: Frontend,
     /// The account, once it has been looked up. The value is `None` if that has failed, or a setting forbids it.
     pub(super) account: OnceCell<Option<String>>,
@@ -28,9 +26,9 @@ pub(super) struct Configured {
     pub(super) home: Arc<Clients>,
     /// The clients of the other regions in which resources still exist.
     pub(super) other_regions: Mutex<HashMap<String, Arc<Clients>>>,
-    /// The rules for ignored and default tags.
-    pub(super) tags: &'static TagRules,
-    pub(super) journal: Arc<Journal>,
+    /// Those of `configuration`, for each resource type to refer to.
+    pub(super) settings: &'static Settings,
+    pub(super) records: Arc<RunRecords>,
 }
 
 impl Configured {
@@ -38,14 +36,14 @@ impl Configured {
     /// Without the account, other credentials would reach a resource of the same name in their own.
     pub(super) async fn identify(&self, run: &Run) {
         let look_up = async || {
-            let is_wanted = self.journal.claims.is_engine()
+            let is_wanted = self.records.claims.is_engine()
                 && !self.configuration.skip_requesting_account_id
                 && !self.home.services.bypasses_custom_endpoint("sts");
             if !is_wanted {
                 return None;
             }
             let account = run.operations.run_until_cancelled(Box::pin(self.session.try_account())).await??;
-            self.journal.claims.set_account(account);
+            self.records.claims.set_account(account);
             Some(account.to_owned())
         };
         self.account.get_or_init(look_up).await;
@@ -53,12 +51,12 @@ impl Configured {
 
     pub(super) fn stack<'a>(&'a self, run: &'a Run, clients: RegionalClients<'a>) -> Stack<'a> {
         Stack {
-            settings: &self.stack_settings,
+            settings: &self.configuration.stack,
             region: &self.session.region,
             frontend: self.frontend,
             account: self.account.get().and_then(Option::as_deref),
             former_regions: &run.former_regions,
-            journal: &self.journal,
+            records: &self.records,
             clients,
             cancellation: &run.operations,
         }

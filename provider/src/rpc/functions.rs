@@ -16,11 +16,9 @@ impl Provider {
             session: &configured.session,
             services: &configured.home.services,
             cloud: &configured.home.cloud,
-            flags: &configured.journal.flags,
+            flags: &configured.records.flags,
             secret_results: &run.secret_results,
-            resource_by_token: self.catalog.resource,
-            resource_by_cfn_type: self.resource_by_cfn_type,
-            schema: self.knowledge.schema,
+            catalog: &self.catalog,
         };
         let result = self.cancelable(function.invoke(&arguments, &context)).await;
         let result = result.map_err(|failure| status::failure(failure, &None, &[&request.args]))?;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use protocol::engine::EngineClient;
 
-use crate::aws::journal::Journal;
+use crate::aws::records::RunRecords;
 use crate::diagnostics::commands::ProviderFlags;
 use crate::lifecycle::advice::interrupted;
 
@@ -24,7 +24,7 @@ struct List {
     next: u64,
     running: BTreeMap<u64, Running>,
     /// Determines whether the next run can resume a create.
-    journal: Option<Arc<Journal>>,
+    records: Option<Arc<RunRecords>>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -51,16 +51,16 @@ impl InFlight {
     /// Returns a shutdown warning for each running operation, with its request token, identifier and next step.
     pub fn shutdown_warnings(&self) -> Vec<String> {
         let list = self.lock();
-        let resumes = |urn: &str| list.journal.as_ref().is_some_and(|journal| journal.can_resume(urn));
-        let provider = list.journal.as_ref().map(|journal| journal.flags.clone()).unwrap_or_default();
+        let resumes = |urn: &str| list.records.as_ref().is_some_and(|records| records.journal.can_resume(urn));
+        let provider = list.records.as_ref().map(|records| records.flags.clone()).unwrap_or_default();
         list.running.values().map(|running| running.shutdown_warning(&provider, resumes(&running.urn))).collect()
     }
 
     /// Ends the run in the journal. Warns once about each resource that the state may lack: on stderr, and through the
     /// engine, which does not display a plugin's stderr.
     pub async fn finish_run(&self, engine: &EngineClient) {
-        let journal = self.lock().journal.clone();
-        let warnings = journal.map(|journal| journal.finish()).unwrap_or_default().join("\n");
+        let records = self.lock().records.clone();
+        let warnings = records.map(|records| records.finish()).unwrap_or_default().join("\n");
         if !warnings.is_empty() {
             tracing::warn!("{warnings}");
             let _ = tokio::time::timeout(REPORT_TIMEOUT, engine.warning("", &warnings)).await;
@@ -89,14 +89,14 @@ impl InFlight {
         }
     }
 
-    pub(super) fn set_journal(&self, journal: Arc<Journal>) {
-        self.lock().journal = Some(journal);
+    pub(super) fn set_records(&self, records: Arc<RunRecords>) {
+        self.lock().records = Some(records);
     }
 
-    /// Ends and drops the journal of a run that was canceled or whose engine has exited.
-    pub(super) fn release_journal(&self, journal: &Arc<Journal>) {
-        self.lock().journal.take_if(|current| Arc::ptr_eq(current, journal));
-        for warning in journal.finish() {
+    /// Ends and drops the records of a run that was canceled or whose engine has exited.
+    pub(super) fn release_records(&self, records: &Arc<RunRecords>) {
+        self.lock().records.take_if(|current| Arc::ptr_eq(current, records));
+        for warning in records.finish() {
             tracing::warn!("{warning}");
         }
     }
@@ -117,7 +117,7 @@ impl Running {
         };
         let known = [named("request token", &self.request_token), named("identifier", &self.identifier)].concat();
         let known = if known.is_empty() { String::new() } else { format!(": {}", known.join(", ")) };
-        let next = interrupted::next_step_with(
+        let next = interrupted::next_step(
             provider,
             self.method,
             &self.urn,
@@ -190,19 +190,20 @@ mod tests {
         assert_eq!(warnings[2], "Read of urn:b was interrupted; run the command again");
 
         // A disabled or unwritable journal cannot resume the create.
-        inflight.set_journal(Arc::new(Journal::off()));
+        inflight.set_records(Arc::default());
         assert_eq!(inflight.shutdown_warnings(), warnings);
         let home = tempfile::tempdir().unwrap_or_else(|error| unreachable!("{error}"));
-        let journal = |folder: &str| {
-            let journal = Journal::open(Some(home.path().join(folder)), &Place::default(), crate::process::clock::now);
-            journal.begin(journal::Entry::new("urn:a", "T", "t", "{}", 0));
-            Arc::new(journal)
+        let records = |folder: &str| {
+            let place = Place::default();
+            let records = RunRecords::open(Some(home.path().join(folder)), &place, &place, crate::process::clock::now);
+            records.journal.begin(journal::Entry::new("urn:a", "T", "t", "{}", 0));
+            Arc::new(records)
         };
         assert!(std::fs::write(home.path().join("file"), "").is_ok());
-        inflight.set_journal(journal("file"));
+        inflight.set_records(records("file"));
         assert_eq!(inflight.shutdown_warnings(), warnings);
 
-        inflight.set_journal(journal("folder"));
+        inflight.set_records(records("folder"));
         assert_eq!(
             inflight.shutdown_warnings()[0],
             "Create of urn:a was interrupted: request token r-1, identifier a; run the command again; the \

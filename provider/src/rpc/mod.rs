@@ -4,7 +4,6 @@
 
 use std::sync::Arc;
 
-use metadata::view::Resource;
 use protocol::engine::EngineClient;
 use protocol::pulumirpc;
 use tokio_util::sync::CancellationToken;
@@ -13,15 +12,14 @@ use tonic::Status;
 use crate::aws::cloud_control::client::Client;
 use crate::aws::cloud_control::sdk::SdkApi;
 use crate::aws::cloud_control::tap::{self, Tapped};
+use crate::catalog::Catalog;
 use crate::inputs::validate::Schemas;
 use crate::inputs::validate::rules::RuleSet;
 use crate::model::requests::{Code, Failure};
 use crate::published_sdk;
 
-pub use catalog::Catalog;
 pub use catch_panic::install_panic_hook;
 pub use inflight::InFlight;
-pub use knowledge::Knowledge;
 
 mod catalog;
 mod catch_panic;
@@ -33,7 +31,6 @@ mod decode;
 mod diff;
 pub mod functions;
 mod inflight;
-mod knowledge;
 mod list;
 pub mod lumi;
 mod notices;
@@ -63,10 +60,8 @@ pub struct Provider {
     variables: ReadVariable,
     inflight: InFlight,
     recorder: record::Recorder,
-    knowledge: Knowledge,
     schemas: Schemas,
     rules: RuleSet,
-    resource_by_cfn_type: fn(&str) -> Option<Resource>,
     /// Whether the service is `lumirpc`, which has no journal and rolls back failed creates.
     is_lumi: bool,
     /// Whether the plugin was started under the version of a published SDK.
@@ -86,31 +81,11 @@ impl Provider {
             variables,
             inflight: InFlight::default(),
             recorder: record::Recorder::open(variables(record::VARIABLE)),
-            knowledge: Knowledge::NONE,
-            schemas: Schemas::new(Knowledge::NONE.schema),
-            rules: RuleSet::default(),
-            resource_by_cfn_type: |_| None,
+            schemas: Schemas::new(catalog.schema),
+            rules: RuleSet::new(catalog.rules),
             is_lumi: false,
             serves_published_sdk: false,
         }
-    }
-
-    /// Adds resource schemas and region availability.
-    #[must_use]
-    pub fn with_knowledge(self, knowledge: Knowledge) -> Self {
-        Self { knowledge, schemas: Schemas::new(knowledge.schema), ..self }
-    }
-
-    /// Adds the rules on single resources that Check reports, in the format of `generated::RULES`.
-    #[must_use]
-    pub fn with_rules(self, rules: &'static str) -> Self {
-        Self { rules: RuleSet::new(rules), ..self }
-    }
-
-    /// Adds the lookup by CloudFormation type name that functions, `ExtensionResource` and the client use.
-    #[must_use]
-    pub fn with_cfn_type_index(self, resource_by_cfn_type: fn(&str) -> Option<Resource>) -> Self {
-        Self { resource_by_cfn_type, ..self }
     }
 
     /// Adapts the schema and imports to the published SDKs if `program` is cached under one of their versions.

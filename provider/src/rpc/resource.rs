@@ -32,7 +32,7 @@ impl Provider {
 
         let run = self.run();
         let configured = run.configured.get();
-        let journal = configured.as_ref().map(|configured| &*configured.journal);
+        let records = configured.as_ref().map(|configured| &*configured.records);
         run.remember_id(kind, &urn, &request.id);
         let mut diff =
             DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
@@ -49,7 +49,7 @@ impl Provider {
         let failed = |failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]);
         let result = match kind {
             Kind::Standard(resource_type) => Ok(self.lifecycle(resource_type, configured.as_deref()).diff(&diff)),
-            Kind::Extension(extension) => extension.diff(&diff, journal),
+            Kind::Extension(extension) => extension.diff(&diff, records),
             Kind::Custom => custom::diff(&diff),
             Kind::Object => object::diff(&diff),
         };
@@ -58,7 +58,11 @@ impl Provider {
         result.record_only |= has_answers;
 
         if let Some(configured) = &configured {
-            configured.journal.settle_unless_older(&request.urn, &diff.id, StoredState::creation_time(&diff.olds));
+            configured.records.journal.settle_unless_older(
+                &request.urn,
+                &diff.id,
+                StoredState::creation_time(&diff.olds),
+            );
             if let Kind::Standard(resource) = kind
                 && !configured.configuration.settings.default_tags.is_empty()
             {
@@ -87,14 +91,13 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        configured.journal.steps.with(&request.urn, Step::started);
+        configured.records.steps.with(&request.urn, Step::started);
         run.unimported.check_create(&urn).map_err(|failure| status::failure(failure, &None, &[]))?;
 
         let mut create = CreateRequest {
             urn: urn.clone(),
             properties: decode::field(&request.properties, kind.input_decoding(), "malformed resource inputs")?,
             timeout: decode::timeout(request.timeout),
-            reads_first: false,
             preview: request.preview,
         };
         let force_destroy = ForceDestroy::take(kind, &mut create.properties);
@@ -122,7 +125,7 @@ impl Provider {
                     .await
             }
             Kind::Extension(extension) => {
-                Box::pin(extension.create(create, &configured.journal, &configured.home.cloud)).await
+                Box::pin(extension.create(create, &configured.records, &configured.home.cloud)).await
             }
             Kind::Custom => Box::pin(self.custom_resource(target).create(create)).await,
             Kind::Object => Box::pin(target.bucket_object().create(create)).await,
@@ -134,7 +137,7 @@ impl Provider {
         let result =
             result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
         if !request.preview {
-            configured.journal.steps.with(&request.urn, Step::succeeded);
+            configured.records.steps.with(&request.urn, Step::succeeded);
         }
         run.remember_id(kind, &urn, &result.id);
 
@@ -163,7 +166,7 @@ impl Provider {
         let reads_entry = imports::reads_entry(&read);
         let is_import_step = is_import && !reads_entry;
         if is_import_step {
-            configured.journal.steps.with(&request.urn, Step::started);
+            configured.records.steps.with(&request.urn, Step::started);
         }
 
         configured.identify(&run).await;
@@ -186,7 +189,7 @@ impl Provider {
                 self.lifecycle(resource_type, Some(&configured)).read(read, &clients.cloud).await
             }
             Kind::Extension(extension) => {
-                Box::pin(self.cancelable(extension.read(read, &configured.journal, &clients.cloud, &clients.services)))
+                Box::pin(self.cancelable(extension.read(read, &configured.records, &clients.cloud, &clients.services)))
                     .await
             }
             Kind::Custom => custom::read(read),
@@ -231,14 +234,14 @@ impl Provider {
         }
 
         if let Ok(Some(ReadFound { id, .. })) | Err(Failure::InitFailed { id, .. }) = &result {
-            configured.journal.settle_unless_older(&request.urn, id, created_at);
+            configured.records.journal.settle_unless_older(&request.urn, id, created_at);
             run.remember_id(kind, &urn, id);
         } else if result.is_ok() {
             // The resource is gone, so creating it again orphans nothing.
-            configured.journal.confirm(&request.urn, &request.id);
+            configured.records.journal.confirm(&request.urn, &request.id);
         }
         if is_import_step && matches!(result, Ok(Some(_))) {
-            configured.journal.steps.with(&request.urn, Step::succeeded);
+            configured.records.steps.with(&request.urn, Step::succeeded);
         }
         // `lumirpc` reads without a state also to refresh.
         if is_import_step && matches!(result, Ok(None)) && !self.is_lumi {
@@ -262,9 +265,9 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        configured.journal.steps.with(&request.urn, Step::started);
+        configured.records.steps.with(&request.urn, Step::started);
         // The retry that an error hook asks for carries the old outputs again, which lack the record of the failure.
-        if let Some(outputs) = configured.journal.steps.with(&request.urn, |step| step.failed_outputs(&request.id)) {
+        if let Some(outputs) = configured.records.steps.with(&request.urn, |step| step.failed_outputs(&request.id)) {
             request.olds = Some(encode(&outputs, kind.encoding()));
         }
 
@@ -278,7 +281,7 @@ impl Provider {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         };
 
-        configured.journal.settle(&request.urn, &request.id);
+        configured.records.journal.settle(&request.urn, &request.id);
         configured.identify(&run).await;
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
@@ -307,12 +310,11 @@ impl Provider {
             old_inputs,
             ignore_changes: request.ignore_changes,
             timeout: decode::timeout(request.timeout),
-            reads_first: false,
             preview: request.preview,
         };
         let respond = |outputs: &Map| {
             if !request.preview {
-                configured.journal.steps.with(&request.urn, Step::succeeded);
+                configured.records.steps.with(&request.urn, Step::succeeded);
             }
             Ok(pb::UpdateResponse { properties: Some(encode(outputs, kind.encoding())), refresh_before_update: false })
         };
@@ -336,7 +338,7 @@ impl Provider {
             Kind::Standard(resource_type) => {
                 self.lifecycle(resource_type, Some(&configured)).update(update, &clients.cloud).await
             }
-            Kind::Extension(extension) => Box::pin(extension.update(update, &configured.journal, &clients.cloud)).await,
+            Kind::Extension(extension) => Box::pin(extension.update(update, &configured.records, &clients.cloud)).await,
             Kind::Custom => Box::pin(self.custom_resource(target).update(update)).await,
             Kind::Object => Box::pin(target.bucket_object().update(update)).await,
         };
@@ -345,10 +347,10 @@ impl Provider {
             stack.after_update(entry, &force_destroy, &mut result);
         }
         if let (Err(Failure::InitFailed { id, properties, .. }), true) =
-            (&result, configured.journal.claims.is_deployment())
+            (&result, configured.records.claims.is_deployment())
         {
             configured
-                .journal
+                .records
                 .steps
                 .with(&request.urn, |step| step.failed_update = Some((id.clone(), properties.clone())));
         }
@@ -379,7 +381,7 @@ impl Provider {
         let action = Box::pin(stack.decide_delete(&entry, &state, &old_inputs)).await;
         if let DeleteAction::Skip { warning } = action.map_err(failed)? {
             self.warn(&request.urn, &[warning]).await;
-            configured.journal.settle(&request.urn, &request.id);
+            configured.records.journal.settle(&request.urn, &request.id);
             return Ok(());
         }
         self.warn(&request.urn, stack.deletion_elsewhere(&entry).as_slice()).await;
@@ -405,7 +407,7 @@ impl Provider {
                     let emptying = Emptying { container, entry: &entry, clients: &clients, session, cancellation };
                     Box::pin(emptying.delete(lifecycle, delete, &state, &inputs)).await
                 } else {
-                    lifecycle.delete(delete, &state, &clients.cloud).await
+                    lifecycle.delete(delete, &state, &clients.cloud).await.map_err(|failed| failed.failure)
                 }
             }
             Kind::Extension(extension) => Box::pin(extension.delete(delete, &state, &inputs()?, &clients.cloud)).await,
@@ -415,7 +417,7 @@ impl Provider {
         deleted.map_err(failed)?;
 
         stack.deleted(&entry);
-        configured.journal.settle(&request.urn, &request.id);
+        configured.records.journal.settle(&request.urn, &request.id);
         Ok(())
     }
 
@@ -425,7 +427,7 @@ impl Provider {
             cloud: &clients.cloud,
             cancellation: &run.operations,
             shutdown: &self.shutdown,
-            journal: &configured.journal,
+            records: &configured.records,
             region,
         }
     }
@@ -436,7 +438,7 @@ impl Provider {
             Kind::Standard(resource_type) => {
                 let failure = status::without_secret_keys(failure, resource_type, request);
                 match self.configured() {
-                    Ok(it) => self.knowledge.with_offering_regions(failure, *resource_type, &it.session.region),
+                    Ok(it) => self.catalog.with_offering_regions(failure, *resource_type, &it.session.region),
                     Err(_) => failure,
                 }
             }
@@ -461,8 +463,8 @@ impl<'a> Target<'a> {
             services: &self.clients.services,
             cloud: &self.clients.cloud,
             cancellation: &self.run.operations,
-            uploads: &self.configured.journal.uploads,
-            claims: &self.configured.journal.claims,
+            uploads: &self.configured.records.uploads,
+            claims: &self.configured.records.claims,
         }
     }
 }

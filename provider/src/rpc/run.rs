@@ -104,7 +104,7 @@ impl Provider {
         if run.operations.is_cancelled() && !self.shutdown.is_cancelled() {
             // The journal's file stays locked while anything holds it, and the next run could not take it over.
             if let Some(configured) = run.configured.get() {
-                self.inflight.release_journal(&configured.journal);
+                self.inflight.release_records(&configured.records);
             }
             self.current_run.replace(&run, &self.shutdown);
         }

@@ -105,7 +105,6 @@ mod tests {
     }
 
     /// The schema is embedded, not rebuilt per request.
-    #[cfg(feature = "embedded")]
     #[test]
     fn the_schema_is_ready_and_always_the_same() {
         let frame = generated::PACKAGE_SCHEMA_ZST;

@@ -166,7 +166,7 @@ impl ResourceProvider for Provider {
         // The engine signals the process after this response. Canceling runs wakers, which could panic.
         let handler = async |()| {
             self.run().operations.cancel();
-            if let Some(configured) = self.run().configured.get().filter(|it| it.journal.claims.is_deployment()) {
+            if let Some(configured) = self.run().configured.get().filter(|it| it.records.claims.is_deployment()) {
                 let reads = Box::pin(configured.home.cloud.forget_creates_deleted_since());
                 let _ = tokio::time::timeout(LAST_READS_TIMEOUT, reads).await;
             }

@@ -133,8 +133,9 @@ fn code(code: lifecycle::Code) -> Code {
 pub(super) fn configuration(error: &ConfigError) -> Status {
     let text = error.to_string();
     match error {
-        ConfigError::MissingRegion => {
-            missing_configuration_keys(text, [("aws-native:region", crate::config::REGION_DESCRIPTION)])
+        // The engine shows only the description of a missing key, so the description is the cause.
+        ConfigError::MissingRegion { cause } => {
+            missing_configuration_keys(text, [("aws-native:region", cause.as_str())])
         }
         ConfigError::ForbiddenAccount(_) | ConfigError::AccountNotAllowed(_) => Status::permission_denied(text),
         ConfigError::Shape { .. }
@@ -146,11 +147,6 @@ pub(super) fn configuration(error: &ConfigError) -> Status {
         | ConfigError::Tags { .. }
         | ConfigError::AssumeRole { .. } => Status::invalid_argument(text),
     }
-}
-
-/// The engine shows only the description of a missing key, so the description includes the cause.
-pub(super) fn missing_region(cause: &str) -> Status {
-    missing_configuration_keys(ConfigError::missing_region_message(cause), [("aws-native:region", cause)])
 }
 
 pub(super) fn identity(error: &IdentityError) -> Status {

@@ -50,12 +50,12 @@ impl Stack<'_> {
     /// Whether the settings forbid this loss of a resource, unless a consent names its record.
     pub(super) fn needs_consent(self, urn: &Urn, class: Class, loss: Loss) -> bool {
         // Other callers than the engine have no stack whose config could hold a consent.
-        let setting = self.settings.protects_data.or((!self.journal.claims.is_engine()).then_some(false));
+        let setting = self.settings.protects_data.or((!self.records.claims.is_engine()).then_some(false));
         tables::needs_consent(setting, class, loss) && !self.settings.exempts(urn)
     }
 
     pub(super) fn has_consent(self, digest: &str) -> bool {
-        self.settings.consents.digests.contains(digest) || self.journal.claims.holds(&Fact::Consents(digest.to_owned()))
+        self.settings.consents.digests.contains(digest) || self.records.claims.holds(&Fact::Consents(digest.to_owned()))
     }
 
     /// Keeps the consents that name inputs from covering a resource that the stack gets only now.

@@ -57,12 +57,12 @@ impl Stack<'_> {
 
         let is_here = is_same(&entry.region, self.region);
         // The client has its own message for a create that it has resumed.
-        let is_resumed = is_here && self.journal.was_resumed(urn.as_str(), id);
+        let is_resumed = is_here && self.records.journal.was_resumed(urn.as_str(), id);
         let claim = match &entry.identity(outputs) {
             Some((key, time @ Instance::Time(_))) if !is_resumed => {
                 // Outside a deployment a look-up uses a claim up, so all are always made.
                 let keys = std::iter::once(key.clone()).chain(self.other_keys(entry, outputs));
-                keys.map(|key| self.journal.claims.outranking(&key, time)).fold(None, Option::or)
+                keys.map(|key| self.records.claims.outranking(&key, time)).fold(None, Option::or)
             }
             _ => None,
         };
@@ -75,14 +75,14 @@ impl Stack<'_> {
         let plan = plan.unwrap_or_default();
         // A run looks like a revert if the program has this entry's create-only values, or the provider has its region.
         let reverts_inputs = entry.holds_data(outputs)
-            && (plan.wanted.contains(id) || self.journal.claims.is_wanted_by_another_process(urn.as_str(), id));
+            && (plan.wanted.contains(id) || self.records.claims.is_wanted_by_another_process(urn.as_str(), id));
         let reverts_region = is_here && plan.is_elsewhere;
         let record = entry.record(outputs);
         let refusal = record.as_ref().and_then(|record| self.missing_consent(entry, record, inputs, &plan.id));
         let facts = DeleteFacts {
             is_claimed: claim.is_some(),
             is_failed_or_skipped: is_failed_or_skipped && self.is_deployment(),
-            is_half_replaced: self.journal.steps.is_half_replaced(urn, id),
+            is_half_replaced: self.records.steps.is_half_replaced(urn, id),
             is_wanted_again: reverts_inputs || reverts_region,
             is_protected: refusal.is_some(),
         };
@@ -158,7 +158,7 @@ impl Stack<'_> {
         let mut inputs = inputs();
         ForceDestroy::take(entry.kind, &mut inputs);
         let of_inputs = consent::of_inputs(urn, &inputs);
-        let stack = self.journal.claims.deployed_stack();
+        let stack = self.records.claims.deployed_stack();
         let has_inputs = stack.is_some() && self.has_consent(&of_inputs);
         let loss = match &stack {
             _ if entry.has_other_owner() => Loss::Foreign,
@@ -208,7 +208,7 @@ impl Stack<'_> {
     }
 
     fn is_declared(self, urn: &Urn) -> bool {
-        self.journal.claims.holds(&Fact::declares(urn.as_str()))
+        self.records.claims.holds(&Fact::declares(urn.as_str()))
     }
 
     /// Whether the program declares the entry's URN, and the state has a later entry for it.
@@ -238,7 +238,7 @@ impl Stack<'_> {
     }
 
     pub(crate) fn deleted(self, entry: &Entry) {
-        self.journal.claims.forget(entry.urn.as_str(), &entry.id);
+        self.records.claims.forget(entry.urn.as_str(), &entry.id);
         self.step(&entry.urn, |step| step.deleted(&entry.id));
     }
 }

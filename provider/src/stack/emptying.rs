@@ -17,10 +17,11 @@ use value::Map;
 
 use super::Entry;
 use crate::aws::Clients;
-use crate::aws::cloud_control::failure::{self, HOOKS};
+use crate::aws::cloud_control::CloudError;
 use crate::aws::cloud_control::notices::NoticeKind;
 use crate::aws::identity::Session;
 use crate::aws::services::{Item, Listing, OwnedBucket, ServiceError};
+use crate::lifecycle::FailedDelete;
 use crate::lifecycle::{Lifecycle, advice};
 use crate::model::containers::Container;
 use crate::model::requests::{Code, DeleteRequest, Failure};
@@ -78,9 +79,8 @@ fn requests(container: Container, inputs: &Map) -> bool {
 }
 
 /// A hook that forbids the delete can use the same message, as in "bucket is not empty", and does not guard S3 or ECR.
-fn is_due_to_contents(container: Container, message: &str) -> bool {
-    let cause = message.split_once(HOOKS).map_or(message, |(cause, _)| cause);
-    container.is_not_empty(cause) && !failure::is_blocked_by_hook(message)
+fn is_due_to_contents(container: Container, error: &CloudError) -> bool {
+    container.is_not_empty(error.aws_message()) && !error.is_blocked_by_hook()
 }
 
 /// One Delete of a bucket or a repository.
@@ -110,8 +110,12 @@ impl Emptying<'_> {
         loop {
             let attempt = DeleteRequest { timeout: request.timeout.map(remaining), ..request.clone() };
             let (code, message) = match lifecycle.delete(attempt, outputs, &self.clients.cloud).await {
-                Err(Failure::Refused { code, message }) if is_due_to_contents(container, &message) => (code, message),
-                result => return result,
+                Err(FailedDelete { failure: Failure::Refused { code, message }, cause: Some(cause) })
+                    if is_due_to_contents(container, &cause) =>
+                {
+                    (code, message)
+                }
+                result => return result.map_err(|failed| failed.failure),
             };
             if !is_requested || emptyings == MAX_EMPTYINGS {
                 return Err(Failure::Refused {

@@ -5,8 +5,9 @@
 
 use value::{Map, Value};
 
-use crate::diagnostics::{suggest, unknown_property};
+use crate::diagnostics::suggest;
 use crate::model::containers::Container;
+use crate::model::requests::FailureKind;
 use crate::model::requests::{ChangeKind, CheckFailure, CheckResult, DiffResult};
 use crate::resources::Kind;
 use crate::state::stored::annotations::Annotations;
@@ -33,16 +34,14 @@ impl ForceDestroy {
     pub(crate) fn check(self, kind: Kind, checked: &mut CheckResult) {
         for failure in &mut checked.failures {
             if is_bucket(kind)
-                && failure.reason == unknown_property::plain(&failure.property)
+                && failure.kind == (FailureKind::Unknown { has_suggestion: false })
                 && suggest::closest(&failure.property, [NAME, "forceDelete", "emptyOnDelete"].into_iter()).is_some()
             {
-                failure.reason = unknown_property::with_suggestion(&failure.property, NAME);
+                failure.suggest(NAME);
             }
         }
         if self.0.as_ref().is_some_and(|value| !matches!(value.unsecret(), Value::Bool(_) | Value::Unknown(_))) {
-            checked
-                .failures
-                .push(CheckFailure { property: NAME.to_owned(), reason: format!("{NAME} must be a boolean") });
+            checked.failures.push(CheckFailure::invalid(NAME, format!("{NAME} must be a boolean")));
         }
         self.put(&mut checked.inputs);
     }

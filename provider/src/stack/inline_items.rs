@@ -21,7 +21,7 @@ impl Stack<'_> {
             if !items.is_empty() && !IgnoreChanges::parse(&request.ignore_changes).overlaps_property(&list.name()) {
                 let keys = list.keys(items);
                 let fact = Fact::lists(&self.list_key(list, entry, &entry.id), keys.iter().map(|key| key.id()));
-                self.journal.claims.announce(fact);
+                self.records.claims.announce(fact);
             }
         }
     }
@@ -35,7 +35,7 @@ impl Stack<'_> {
         let inputs = Value::from(inputs());
         let owner =
             inputs.as_object()?.iter().find(|(name, _)| name.eq_ignore_ascii_case(owner))?.1.unsecret().as_str()?;
-        self.journal.claims.lists(&self.list_key(list, entry, owner), list.key(&inputs).id()).then(|| list.name())
+        self.records.claims.lists(&self.list_key(list, entry, owner), list.key(&inputs).id()).then(|| list.name())
     }
 
     fn list_key(self, list: &SharedList, entry: &Entry, owner: &str) -> Key {

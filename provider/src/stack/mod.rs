@@ -38,8 +38,8 @@ use tokio_util::sync::CancellationToken;
 use value::{Map, Urn};
 
 use crate::aws::Clients;
-use crate::aws::journal::Journal;
 use crate::aws::journal::claims::{Claim, Fact, Instance, Key};
+use crate::aws::records::RunRecords;
 use crate::config::region::is_same;
 use crate::config::{FormerRegions, Frontend, StackSettings};
 use crate::diagnostics::commands::Pulumi;
@@ -69,7 +69,7 @@ pub(crate) struct Stack<'a> {
     /// The caller's account, if a lookup has found it.
     pub(crate) account: Option<&'a str>,
     pub(crate) former_regions: &'a FormerRegions,
-    pub(crate) journal: &'a Journal,
+    pub(crate) records: &'a RunRecords,
     pub(crate) clients: RegionalClients<'a>,
     pub(crate) cancellation: &'a CancellationToken,
 }
@@ -153,8 +153,8 @@ impl Stack<'_> {
     pub(crate) async fn check(self, kind: Kind, request: &CheckRequest) -> Result<Option<Planned>, Failure> {
         let urn = &request.urn;
         self.note_deployment(urn);
-        if self.journal.claims.is_engine() && kind.declared_type(&request.news).is_some_and(existence::is_stateful) {
-            self.journal.claims.announce(Fact::declares(urn.as_str()));
+        if self.records.claims.is_engine() && kind.declared_type(&request.news).is_some_and(existence::is_stateful) {
+            self.records.claims.announce(Fact::declares(urn.as_str()));
         }
 
         let (plan, seen) = self.step(urn, |step| {
@@ -172,14 +172,14 @@ impl Stack<'_> {
 
     /// Keeps what the next call of the step may need from a Check. Other callers than the engine repeat Check freely.
     pub(crate) fn after_check(self, urn: &Urn, olds: Map, findings: Vec<CheckFailure>) {
-        if self.journal.claims.is_engine() {
+        if self.records.claims.is_engine() {
             self.step(urn, |step| (step.seen, step.findings) = (Some(Seen::Inputs(olds)), findings));
         }
     }
 
     /// Records a call that no destroy sends.
     pub(crate) fn note_deployment(self, urn: &Urn) {
-        let claims = &self.journal.claims;
+        let claims = &self.records.claims;
         if claims.is_engine() && claims.announce(Fact::Deploys(urn.stack().to_owned())) {
             for digest in &self.settings.consents.digests {
                 claims.announce(Fact::Consents(digest.clone()));
@@ -209,10 +209,10 @@ impl Stack<'_> {
             self.note_deployment(&entry.urn);
         }
         let has_changes = |result: &DiffResult| !(result.detailed.is_empty() && result.replaces.is_empty());
-        self.journal.claims.expect_create(entry.urn.as_str(), &entry.id);
+        self.records.claims.expect_create(entry.urn.as_str(), &entry.id);
         self.claim(&entry, &request.olds, kind == DiffKind::Program);
         if let Kind::Object = entry.kind {
-            object::record_owned_write(&self.journal.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
+            object::record_owned_write(&self.records.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
         }
 
         let mut plan = Planned {
@@ -270,9 +270,9 @@ impl Stack<'_> {
             _ => return,
         };
         for other in self.other_keys(entry, outputs) {
-            self.journal.claims.add(other, claim.clone());
+            self.records.claims.add(other, claim.clone());
         }
-        self.journal.claims.add(key, claim);
+        self.records.claims.add(key, claim);
     }
 
     /// Annotates the result of a Create, and claims its identifier. `previous` are the resources that it replaces.
@@ -298,7 +298,7 @@ impl Stack<'_> {
         self.record_spent(&mut entry);
         if let Some(key) = self.written(&entry, properties, has_failed) {
             let keys = std::iter::once(key).chain(self.other_keys(&entry, properties));
-            self.journal.claims.created(urn.as_str(), id, keys);
+            self.records.claims.created(urn.as_str(), id, keys);
         }
         self.annotate(entry, properties);
     }
@@ -337,10 +337,10 @@ impl Stack<'_> {
     fn written(self, entry: &Entry, outputs: &Map, has_failed: bool) -> Option<Key> {
         let (key, instance) = entry.identity(outputs)?;
         if let Instance::Token(_) = instance {
-            self.journal.claims.add(key, Claim::Current(instance));
+            self.records.claims.add(key, Claim::Current(instance));
             return None;
         }
-        self.journal.steps.written(&entry.urn, &entry.id, has_failed);
+        self.records.steps.written(&entry.urn, &entry.id, has_failed);
         Some(key)
     }
 
@@ -375,7 +375,7 @@ impl Stack<'_> {
         };
         let entry = entry.unwrap_or_else(|| self.imported_entry(kind, urn, id, properties));
         if let Kind::Object = kind {
-            object::record_owned_write(&self.journal.uploads, urn, id, properties, inputs);
+            object::record_owned_write(&self.records.uploads, urn, id, properties, inputs);
         }
         if entry.annotations.takeover.is_some() {
             annotations::mark_import_inputs(inputs);
@@ -389,11 +389,11 @@ impl Stack<'_> {
     }
 
     fn step<T>(self, urn: &Urn, call: impl FnOnce(&mut Step) -> T) -> T {
-        self.journal.steps.with(urn.as_str(), call)
+        self.records.steps.with(urn.as_str(), call)
     }
 
     fn is_deployment(self) -> bool {
-        self.journal.claims.is_deployment()
+        self.records.claims.is_deployment()
     }
 
     /// Runs reads that only a revert or a change of region or account needs. Cancellation is an error, because a canceled

@@ -38,10 +38,10 @@ pub(super) struct Candidate<'a> {
 }
 
 pub(super) async fn facts(candidate: Candidate<'_>, stack: Stack<'_>) -> RevertFacts {
-    let (clients, journal) = (&*(stack.clients)(stack.region), stack.journal);
+    let (clients, records) = (&*(stack.clients)(stack.region), stack.records);
     let Candidate { resource_type, urn, old, .. } = candidate;
     let type_name = resource_type.cfn_type();
-    let can_claim = journal.claims.can_publish();
+    let can_claim = records.claims.can_publish();
     let holds_data = existence::holds_data(type_name, checkpoint::inputs_or_all(&old.state));
     let not_read = |original| RevertFacts { original, holds_data, is_unchanged: false, can_claim };
     let live = match location::read(clients, urn, type_name, &old.id).await {
@@ -55,13 +55,13 @@ pub(super) async fn facts(candidate: Candidate<'_>, stack: Stack<'_>) -> RevertF
     let original = match candidate.identity(&live, clients).await {
         // A refresh also reads a namesake that someone has created in its place. Any update changes a function's stamp.
         Original::Unproven if holds_data => Original::Unproven,
-        _ if journal.claims.holds(&refreshed) => Original::Listed,
-        Original::Unprovable if candidate.has_parent_taken_back(&journal.steps) => Original::Proven,
+        _ if records.claims.holds(&refreshed) => Original::Listed,
+        Original::Unprovable if candidate.has_parent_taken_back(&records.steps) => Original::Proven,
         original => original,
     };
     // A killed run has found the name free, and has created what the read finds. Create resumes that request.
     let is_resumed = || {
-        let create = journal.unfinished(urn.as_str());
+        let create = records.journal.unfinished(urn.as_str());
         create.is_some_and(|create| create.identifier.is_none_or(|identifier| identifier == old.id))
     };
     if matches!(original, Original::Unproven | Original::Unprovable) && is_resumed() {

@@ -47,7 +47,7 @@ impl Stack<'_> {
         let findings = if is_program && result.delete_before_replace { self.step(urn, findings) } else { Vec::new() };
 
         if result.replaces.is_empty() {
-            if is_program && self.journal.claims.is_engine() {
+            if is_program && self.records.claims.is_engine() {
                 let names =
                     BTreeSet::from_iter(result.detailed.keys().filter_map(|path| path.split(['.', '[']).next()));
                 let causes = Vec::from_iter(names.into_iter().map(str::to_owned));
@@ -62,7 +62,7 @@ impl Stack<'_> {
         let causes = result.replaces.join(", ");
         let is_uncertain = match kind {
             DiffKind::Program => result.replaces.iter().all(is_unknown),
-            DiffKind::Probe => self.journal.claims.holds(&Fact::Speculates),
+            DiffKind::Probe => self.records.claims.holds(&Fact::Speculates),
             DiffKind::Refresh => false,
         };
         let (action, keep) = match &plan.take_back {
@@ -126,7 +126,7 @@ impl Stack<'_> {
         let Replacement { record, findings, .. } = replacement;
         // The deployment has the values, and repeats this call before it deletes anything.
         if replacement.is_uncertain {
-            self.journal.claims.announce(Fact::Speculates);
+            self.records.claims.announce(Fact::Speculates);
             return Ok(());
         }
 
@@ -151,7 +151,7 @@ impl Stack<'_> {
             context: "",
             keep: if is_imported { "import it with the values that it has in AWS" } else { keep }.to_owned(),
             consent: (!is_imported).then(|| consent::format(&record.id, &[&digest])),
-            stack: self.journal.claims.deployed_stack(),
+            stack: self.records.claims.deployed_stack(),
         }))
     }
 
@@ -162,7 +162,7 @@ impl Stack<'_> {
             return Ok(());
         };
         let digest = consent::of_inputs(urn, olds);
-        if self.has_consent(&digest) || self.journal.claims.holds(&Fact::Speculates) {
+        if self.has_consent(&digest) || self.records.claims.holds(&Fact::Speculates) {
             return Ok(());
         }
         Err(self.refuse_loss(&Refusal {
@@ -175,7 +175,7 @@ impl Stack<'_> {
                    `--skip-preview`"
                 .to_owned(),
             consent: Some(consent::format("inputs", &[&digest])),
-            stack: self.journal.claims.deployed_stack(),
+            stack: self.records.claims.deployed_stack(),
         }))
     }
 }

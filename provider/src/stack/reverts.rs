@@ -69,7 +69,7 @@ impl Stack<'_> {
         let Ok(Some(old)) = found else {
             if !is_replacement {
                 for id in &plan.wanted {
-                    self.journal.claims.publish_wanted(entry.urn.as_str(), id);
+                    self.records.claims.publish_wanted(entry.urn.as_str(), id);
                 }
             }
             return;
@@ -106,7 +106,7 @@ impl Stack<'_> {
                 && self.is_here(resource_type, old)
             {
                 let namesake = Namesake { urn: entry.urn.clone(), id: old.id.clone(), replaced_by };
-                self.journal.steps.add_namesake(resource, inputs, namesake);
+                self.records.steps.add_namesake(resource, inputs, namesake);
             }
         }
         self.step(&entry.urn, |step| step.planned(plan));
@@ -129,7 +129,7 @@ impl Stack<'_> {
         self.step(urn, |step| step.planned(plan));
         let Some(old) = take_back else { return Ok(None) };
         let arn = location::own_arn(resource_type.cfn_type(), &old.id, &old.state);
-        self.journal.steps.add_taken_back(arn.into_iter().chain([old.id.as_str()]));
+        self.records.steps.add_taken_back(arn.into_iter().chain([old.id.as_str()]));
         // The engine replaces a `deletedWith` dependent without a Diff and skips its Delete, so the provider never sees it.
         let warning = format!(
             "{} is taken back with its data: the stack uses it again instead of creating a new resource.\n  \
@@ -173,7 +173,7 @@ impl Stack<'_> {
         let Some(Predecessor { id, mut state, .. }) = plan.take_back else {
             return lifecycle.create(request, &clients.cloud).await;
         };
-        if !self.journal.claims.add(Key::new(resource_type.cfn_type(), self.region, &id), Claim::Created) {
+        if !self.records.claims.add(Key::new(resource_type.cfn_type(), self.region, &id), Claim::Created) {
             return Err(refused(format!(
                 "the old resource {id} cannot be taken back into the stack, because {}.\n  \
                  next step: make one of them writable, then retry.",
@@ -190,7 +190,6 @@ impl Stack<'_> {
             old_inputs: None,
             ignore_changes: plan.ignore_changes,
             timeout: request.timeout,
-            reads_first: false,
             preview: false,
         };
         match Box::pin(lifecycle.update(update, &clients.cloud)).await {
@@ -265,7 +264,7 @@ impl Stack<'_> {
             && self.is_deployment()
         {
             let key = Key::new(resource_type.cfn_type(), &entry.region, &entry.id);
-            self.journal.claims.announce(Fact::refreshed(&key, self.account, created_at));
+            self.records.claims.announce(Fact::refreshed(&key, self.account, created_at));
         }
     }
 

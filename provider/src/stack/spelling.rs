@@ -87,7 +87,7 @@ fn respelled(
     Some(parts.join("|"))
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used, reason = "tests panic on failure")]
     use super::*;

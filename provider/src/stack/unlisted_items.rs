@@ -47,8 +47,8 @@ impl Stack<'_> {
 
         let is_changed = match kind {
             // Other callers than the engine have no refresh by another provider.
-            _ if !self.journal.claims.is_engine() => false,
-            Kind::Standard(it) if it.tags.has_exclusive_lists(it.cfn_type()) => false,
+            _ if !self.records.claims.is_engine() => false,
+            Kind::Standard(it) if it.has_exclusive_lists() => false,
             Kind::Standard(it) => settle(it.cfn_type(), olds, news, ignored),
             // Its update compares every input if the plan is empty, so it waits for one that has an edit.
             Kind::Extension(_) => {

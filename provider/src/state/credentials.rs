@@ -116,7 +116,7 @@ fn mark_value(value: &mut Value, path: &str) {
     }
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use super::*;
     use crate::model::updates::resolve;

@@ -14,20 +14,19 @@
 //! | `patched` | `live` with the patch applied |
 
 pub(crate) mod adoption;
+mod confirmable;
 pub(crate) mod credentials;
 pub(crate) mod echoes;
-pub mod element_matching;
 mod expected;
 mod formats;
 pub(crate) mod growing;
 pub(crate) mod immutable;
 pub mod import;
-pub mod interrupted_update;
 pub(crate) mod last_write;
 pub(crate) mod masks;
 pub(crate) mod omitted;
 pub(crate) mod origins;
-pub(crate) mod outline;
+pub mod outline;
 pub(crate) mod reads;
 pub mod refresh;
 pub mod secrets;
@@ -41,28 +40,15 @@ pub mod write_only;
 
 use std::collections::BTreeSet;
 
-use serde_json::Value as Json;
 use value::{Map, Value};
 
-use crate::model::convert::{self, ConvertError};
-use crate::model::place::Object;
+use crate::model::place::{Object, Place};
 use crate::model::resource_type::ResourceType;
 
 pub use stored::checkpoint;
 
-/// Returns the outputs for a model, with the write-only values and secret marks of `inputs` and the checkpoint.
-///
-/// # Errors
-///
-/// The model cannot be converted.
-pub fn outputs(resource_type: impl Into<ResourceType>, model: &Json, inputs: &Map) -> Result<Map, ConvertError> {
-    let resource_type = resource_type.into();
-    let live = convert::from_cfn(model, resource_type.properties())?;
-    Ok(outputs_of(resource_type, live, inputs.clone()))
-}
-
-/// Like [`outputs`], for an already converted model.
-pub fn outputs_of(resource_type: impl Into<ResourceType>, mut live: Map, mut inputs: Map) -> Map {
+/// Returns the outputs for a read, with the write-only values and secret marks of `inputs` and the checkpoint.
+pub fn outputs(resource_type: impl Into<ResourceType>, mut live: Map, mut inputs: Map) -> Map {
     let resource_type = resource_type.into();
     complete_read(&mut inputs, &mut live, resource_type);
     credentials::mark(resource_type.cfn_type(), &mut live);
@@ -82,6 +68,11 @@ fn complete_read(inputs: &mut Map, live: &mut Map, resource_type: ResourceType) 
     secrets::mark(inputs, live, object);
     echoes::mark(resource_type.cfn_type(), inputs, live);
     unmarked::mark_copies(resource_type.resource, inputs, live);
+}
+
+/// Returns the elements of a live list, except ignored tags.
+fn owned(live: &[Value], place: Place) -> Vec<Value> {
+    live.iter().filter(|item| place.shows_item(item)).cloned().collect()
 }
 
 /// Whether a value is an empty list, object or string, which services omit.

@@ -16,8 +16,8 @@ use metadata::model::EqualityHint;
 use metadata::view::{Property, Type};
 use value::{Map, Value};
 
-use super::element_matching::owned;
 use super::import::{is_placeholder, project_value, stand_in};
+use super::owned;
 use super::secrets::mark_value;
 use super::unmarked::mark_beside;
 use super::{is_empty, write_only};

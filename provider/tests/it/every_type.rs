@@ -1,5 +1,4 @@
 //! Checks every generated resource type, using samples that set all of its properties.
-#![cfg(feature = "embedded")]
 
 use std::collections::HashSet;
 

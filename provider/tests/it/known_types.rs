@@ -1,5 +1,4 @@
 //! Diff behavior of popular resource types, using their real metadata.
-#![cfg(feature = "embedded")]
 
 use metadata::view::Resource;
 use provider::lifecycle::{ChangeKind, DiffRequest, DiffResult};

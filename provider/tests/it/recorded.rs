@@ -3,7 +3,6 @@
 //! The recording is not in this repository. Set `FACTS` to the directory that contains `reference/recorded.jsonl.gz`.
 //!
 //! `make replay` compares responses line by line. These tests check properties that its patterns cannot express.
-#![cfg(feature = "embedded")]
 #![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods, reason = "tests panic on failure")]
 #![allow(clippy::print_stdout, reason = "prints counts")]
 
@@ -18,7 +17,8 @@ use protocol::pulumirpc as pb;
 use protocol::pulumirpc::diff_response::DiffChanges;
 use protocol::pulumirpc::property_diff::Kind;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::Value as Json;
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
@@ -76,7 +76,7 @@ fn diffs() -> &'static [Compared] {
 }
 
 fn provider() -> Provider {
-    let catalog = Catalog { resource: generated::resource, package_schema: b"" };
+    let catalog = Catalog { resource: generated::resource, ..Catalog::EMPTY };
     Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
 }
 

@@ -8,7 +8,6 @@ use lowering::compat::changes::{Base, Changes, Impact, Review};
 use lowering::compat::constraints::Constraints;
 use lowering::compat::inventory::Inventory;
 use lowering::compat::names::NameLock;
-use lowering::generate::generate_compatible;
 use lowering::{Input, Output, Source};
 use metadata::view::Resource;
 use provider::inputs::validate::Schema;
@@ -45,7 +44,7 @@ impl Version {
 
     fn generate(document: &Json, names: NameLock, baseline: &Baseline) -> Self {
         let sources = vec![Source::from_document("cage.json", document.clone())];
-        let output = generate_compatible(Input { names: Some(names), ..Input::new(sources) }, baseline);
+        let output = lowering::generate(Input { baseline: Some(baseline), names: Some(names), ..Input::new(sources) });
         let resource = crate::support::models::resource(|model| model.clone_from(&output.resources[0]));
         Self { document: document.to_string(), output, resource }
     }
@@ -183,7 +182,6 @@ fn retired_type_warns_but_never_fails() {
     );
 }
 
-#[cfg(feature = "embedded")]
 #[test]
 fn marks_and_limits_follow_aws_where_cfn_lint_differs() {
     let resource = |token: &str| generated::resource(&format!("aws-native:{token}")).unwrap();

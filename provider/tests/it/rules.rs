@@ -1,5 +1,4 @@
 //! Schema validation and auto-naming of real types. The cases are in `vectors/rules.tsv`.
-#![cfg(feature = "embedded")]
 
 use std::sync::Arc;
 

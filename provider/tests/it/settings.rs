@@ -12,7 +12,6 @@ fn every_setting_is_documented() {
     }
 }
 
-#[cfg(feature = "embedded")]
 #[test]
 fn the_package_schema_has_every_key_that_the_provider_reads() {
     use provider::config::{SERVICES, keys::PROPERTIES};

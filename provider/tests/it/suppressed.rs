@@ -1,7 +1,6 @@
 //! Checks that we suppress the same diffs as the Go provider's property transforms, using its recorded RPCs.
 //!
 //! Set `FACTS` to the directory that contains `reference/recorded.jsonl.gz`.
-#![cfg(feature = "embedded")]
 #![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods, reason = "tests panic on failure")]
 #![allow(clippy::print_stdout, reason = "prints counts")]
 

@@ -205,7 +205,6 @@ fn transforms_terminate_on_arbitrary_input() {
 }
 
 #[test]
-#[cfg(feature = "embedded")]
 fn every_schema_transform_has_a_vector_or_parses() {
     /// Expressions in AWS's schemas that are not JSONata.
     const MALFORMED: &[&str] = &["$uppercase(.)"];

@@ -95,7 +95,7 @@ fn released_journal_resumes_its_create() {
     // The file name is part of the format: the hash of the scope, then a unique part.
     let name = format!("66687aadf862bd776c8fc18b-{}.jsonl", "0".repeat(32));
     std::fs::write(folder.path().join(name), read("journal.jsonl")).unwrap();
-    let journal = Journal::open(Some(folder.path().to_owned()), &place, || Duration::from_secs(1_798_162_600));
+    let journal = Journal::open(folder.path().to_owned(), &place, &place, || Duration::from_secs(1_798_162_600));
     let entry = journal.unfinished(URN).unwrap();
     assert_eq!(entry.client_token, "b8344606-0fac-4e08-9302-1b9c4e0e0a58");
     assert_eq!(entry.request_token.as_deref(), Some("6ff49fb6-bede-46b8-a6fc-704af33b7dc9"));

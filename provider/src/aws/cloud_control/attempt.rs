@@ -228,17 +228,18 @@ impl<A: Api> Client<A> {
 
     /// Journals a create before its request is sent.
     fn journal_create(&self, operation: &Operation<'_>, desired: &str, submission: &Submission) {
-        if !self.journal.is_on() {
+        if !self.records.journal.is_on() {
             return;
         }
-        let entry = submission.resumed.clone().unwrap_or_else(|| {
+        let mut entry = submission.resumed.clone().unwrap_or_else(|| {
             let Operation { urn, type_name, .. } = operation;
-            let mut entry = Entry::new(urn, type_name, &submission.client_token, desired, self.journal.now());
+            let mut entry = Entry::new(urn, type_name, &submission.client_token, desired, self.records.journal.now());
             entry.account.clone_from(&self.location.account);
             entry.sent.clone_from(&submission.sent);
             entry
         });
-        self.journal.begin(entry);
+        entry.name = self.records.steps.with(&entry.urn, |step| step.name.as_ref()?.generated()).or(entry.name);
+        self.records.journal.begin(entry);
     }
 
     /// Forwards an event to the observer and, for a create, to the journal.
@@ -246,7 +247,7 @@ impl<A: Api> Client<A> {
         self.notices.observed(watch.operation.urn, event);
         if let Mutation::Create { .. } = watch.mutation {
             let (token, identifier) = (event.request_token.as_deref(), event.identifier.as_deref());
-            self.journal.note(watch.operation.urn, token, identifier);
+            self.records.journal.note(watch.operation.urn, token, identifier);
         }
     }
 

@@ -31,8 +31,8 @@ use super::retry::new_roles::NewRoles;
 use super::retry::siblings::Siblings;
 use super::tracking::{Receipt, RecordedCreate};
 use super::{CloudControl, Created, Model, Operation};
-use crate::aws::journal::Journal;
 use crate::aws::rate_limit::{self, RateLimiter};
+use crate::aws::records::RunRecords;
 use crate::config::DEFAULT_MAX_ATTEMPTS;
 use crate::state::outline::Outline;
 
@@ -54,7 +54,7 @@ pub struct Client<A> {
     pub(super) shutdown: CancellationToken,
     pub(super) attempts: Attempts,
     pub(super) jitter: fn() -> f64,
-    pub(super) journal: Arc<Journal>,
+    pub(super) records: Arc<RunRecords>,
     pub(super) verify_deletes: bool,
     pub(super) rate_limiter: RateLimiter,
     /// Each wait holds a clone, so that the reference count gives the number of requests being polled.
@@ -88,7 +88,7 @@ impl<A: Api> Client<A> {
             cancellation,
             attempts: Attempts { max: max_attempts.max(1), is_explicit: max_attempts != DEFAULT_MAX_ATTEMPTS },
             jitter: random_jitter,
-            journal: Arc::new(Journal::off()),
+            records: Arc::default(),
             verify_deletes: false,
             rate_limiter: RateLimiter::default(),
             waits: Arc::default(),
@@ -123,7 +123,7 @@ impl<A: Api> Client<A> {
         desired: &Json,
         free_identifier: Option<&str>,
     ) -> Provenance {
-        let name = self.journal.steps.with(operation.urn, |step| step.name.as_ref()?.random(operation.urn));
+        let name = self.records.steps.with(operation.urn, |step| step.name.as_ref()?.random(operation.urn));
         let region = self.location.region.as_deref();
         let origin = Origin { desired, region, random_name: name.as_deref(), free_identifier };
         match claim(reported, origin) {
@@ -156,19 +156,19 @@ impl<A: Api> Client<A> {
         Self { rate_limiter, ..self }
     }
 
-    /// Sets the journal for creates.
+    /// Sets the records of the run, whose journal keeps the creates.
     #[must_use]
-    pub fn with_journal(self, journal: Arc<Journal>) -> Self {
-        Self { journal, ..self }
+    pub fn with_records(self, records: Arc<RunRecords>) -> Self {
+        Self { records, ..self }
     }
 
-    /// See [`CloudControl::update_tracked`].
+    /// See [`CloudControl::update`].
     pub(super) async fn update_resource(
         &self,
         operation: &Operation<'_>,
         identifier: &str,
         patch: &Json,
-    ) -> Result<Model, (UpdateFailure, Option<String>)> {
+    ) -> Result<Model, UpdateFailure> {
         let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
         let patch = patch.to_string();
         match self.run(operation, Mutation::Update { identifier, patch: &patch }, Submission::new()).await {
@@ -186,7 +186,7 @@ impl<A: Api> Client<A> {
                 error.accepted = true;
                 let is_canceled = error.kind == CloudErrorKind::Canceled;
                 let model = if is_canceled { self.read_applied(operation, identifier).await } else { None };
-                Err((UpdateFailure { model, unsettled: true, error }, None))
+                Err(UpdateFailure { model, unsettled: true, open_request: None, error })
             }
             Err(failure) => {
                 // A failed update may be partially applied, so read the current model.
@@ -197,7 +197,7 @@ impl<A: Api> Client<A> {
                     self.read_once(operation, identifier).await.ok().flatten()
                 };
                 let unsettled = failure.ending == Ending::Open || (model.is_none() && failure.error.accepted);
-                Err((UpdateFailure { model, unsettled, error: failure.error }, failure.open_request))
+                Err(UpdateFailure { model, unsettled, open_request: failure.open_request, error: failure.error })
             }
         }
     }
@@ -228,10 +228,6 @@ impl<A: Api> Client<A> {
 }
 
 impl<A: Api> CloudControl for Client<A> {
-    async fn create(&self, operation: &Operation<'_>, desired: &Json) -> Result<Created, CreateFailure> {
-        Creator::new(self, operation, desired, None).run().await.0
-    }
-
     async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
         Ok(self.find(operation, identifier).await?.map(|found| found.model))
     }
@@ -252,14 +248,6 @@ impl<A: Api> CloudControl for Client<A> {
         }
     }
 
-    async fn update(&self, operation: &Operation<'_>, identifier: &str, patch: &Json) -> Result<Model, UpdateFailure> {
-        self.update_resource(operation, identifier, patch).await.map_err(|(failure, _)| failure)
-    }
-
-    async fn delete(&self, operation: &Operation<'_>, identifier: &str) -> Result<(), CloudError> {
-        self.delete_owned(operation, identifier, RecordedCreate::default()).await
-    }
-
     async fn warn(&self, urn: &str, message: &str) {
         self.show(NoticeKind::Warning, urn, message).await;
     }
@@ -278,25 +266,20 @@ impl<A: Api> CloudControl for Client<A> {
         self.show(NoticeKind::Debug, urn, message).await;
     }
 
-    async fn create_tracked(
+    async fn create(
         &self,
         operation: &Operation<'_>,
         desired: &Json,
         sent: &Outline,
     ) -> (Result<Created, CreateFailure>, Receipt) {
-        Creator::new(self, operation, desired, Some(sent)).run().await
+        Creator::new(self, operation, desired, sent).run().await
     }
 
-    async fn update_tracked(
-        &self,
-        operation: &Operation<'_>,
-        identifier: &str,
-        patch: &Json,
-    ) -> Result<Model, (UpdateFailure, Option<String>)> {
+    async fn update(&self, operation: &Operation<'_>, identifier: &str, patch: &Json) -> Result<Model, UpdateFailure> {
         self.update_resource(operation, identifier, patch).await
     }
 
-    async fn delete_tracked(
+    async fn delete(
         &self,
         operation: &Operation<'_>,
         identifier: &str,

@@ -20,8 +20,8 @@ impl<A: Api> Client<A> {
         identifier: &str,
         create: RecordedCreate<'_>,
     ) -> Result<(), CloudError> {
-        self.journal.confirm(operation.urn, identifier);
-        if self.journal.was_resumed(operation.urn, identifier) {
+        self.records.journal.confirm(operation.urn, identifier);
+        if self.records.journal.was_resumed(operation.urn, identifier) {
             let warning = format!(
                 "{identifier} was not replaced or deleted: this run recovered it from an interrupted create; run \
                  the command again to replace it"
@@ -98,7 +98,7 @@ impl<A: Api> Client<A> {
         identifier: &str,
         create: RecordedCreate<'_>,
     ) -> Option<Ending> {
-        let entry = self.journal.unfinished(operation.urn);
+        let entry = self.records.journal.unfinished(operation.urn);
         let journaled = entry.filter(|entry| entry.identifier.as_deref() == Some(identifier));
         let token = create.open_request.or_else(|| journaled.as_ref()?.request_token.as_deref())?;
         Some(self.ending_of(operation, token, Some(Handler::Create)).await)

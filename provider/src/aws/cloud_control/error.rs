@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::event::Hook;
 use super::{Model, Redacted};
 
 /// A failed request or operation.
@@ -15,6 +16,8 @@ pub struct CloudError {
     pub kind: CloudErrorKind,
     /// The error message.
     pub message: String,
+    /// The parts of the message that come from AWS. They are not redacted either.
+    pub report: Option<Box<Report>>,
     /// The identifier of a resource that may exist outside the state and could be imported.
     pub existing: Option<Box<str>>,
     /// Whether AWS is known to have accepted the operation and it may have had effects.
@@ -23,10 +26,33 @@ pub struct CloudError {
     pub kept: bool,
 }
 
+/// What AWS has reported about a failure.
+#[derive(Debug, Clone, Default)]
+pub struct Report {
+    /// AWS's own text.
+    pub message: String,
+    /// The hooks that failed, also in mode WARN.
+    pub failed_hooks: Vec<Hook>,
+}
+
 impl CloudError {
     /// Creates an error that is neither `accepted` nor `kept`.
     pub fn new(kind: CloudErrorKind, message: impl Into<String>) -> Self {
-        Self { kind, message: message.into(), existing: None, accepted: false, kept: false }
+        Self { kind, message: message.into(), report: None, existing: None, accepted: false, kept: false }
+    }
+
+    /// What AWS wrote, without the code and the context. An error without a report has only its own message.
+    pub(crate) fn aws_message(&self) -> &str {
+        self.report.as_ref().map_or(&self.message, |report| &report.message)
+    }
+
+    pub(crate) fn failed_hooks(&self) -> &[Hook] {
+        self.report.as_ref().map_or(&[], |report| &report.failed_hooks)
+    }
+
+    /// Whether a hook has stopped the operation. One in mode WARN stops nothing, and an event may list no hooks.
+    pub(crate) fn is_blocked_by_hook(&self) -> bool {
+        self.aws_message().contains("hook(s) failed") || self.failed_hooks().iter().any(|it| it.failure_mode == "FAIL")
     }
 }
 
@@ -90,6 +116,8 @@ pub struct UpdateFailure {
     pub model: Option<Model>,
     /// Whether the resource's state is unknown: the update may still be running, or the read after it failed.
     pub unsettled: bool,
+    /// The token of the request, if it may still be running.
+    pub open_request: Option<String>,
     /// The cause.
     pub error: CloudError,
 }
@@ -114,6 +142,7 @@ impl fmt::Debug for UpdateFailure {
             .debug_struct("UpdateFailure")
             .field("model", &self.model.as_ref().map(|_| Redacted))
             .field("unsettled", &self.unsettled)
+            .field("open_request", &self.open_request)
             .field("error", &self.error)
             .finish()
     }
@@ -140,7 +169,10 @@ mod tests {
                 "{:#?}",
                 CreateFailure::Partial { identifier: "q-1".to_owned(), model: Some(model()), error: error() }
             ),
-            format!("{:?}", UpdateFailure { model: Some(model()), unsettled: false, error: error() }),
+            format!(
+                "{:?}",
+                UpdateFailure { model: Some(model()), unsettled: false, open_request: None, error: error() }
+            ),
         ] {
             assert!(printed.contains("[redacted]") && !printed.contains("canary"), "{printed}");
         }

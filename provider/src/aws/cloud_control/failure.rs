@@ -5,13 +5,10 @@
 use std::fmt::Write as _;
 
 use super::api::RequestError;
-use super::error::{CloudError, CloudErrorKind};
+use super::error::{CloudError, CloudErrorKind, Report};
 use super::event::{Event, Hook};
 
 pub(super) const NO_REASON: &str = "AWS returned no error message";
-/// The separator before hook failures in a message.
-pub const HOOKS: &str = ". Hook failures: ";
-const FAILURE_MODE: &str = "FailureMode: ";
 
 /// The region and identity that the provider uses, where known.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -45,11 +42,13 @@ impl Context<'_> {
         let code = event.code.as_deref().unwrap_or("Unknown");
         let message = event.message.as_deref().filter(|message| !message.trim().is_empty()).unwrap_or(NO_REASON);
         let mut text = format!("operation {} failed with {code:?}: {message}", self.operation);
-        let clauses: Vec<String> = event.hooks.iter().filter(|hook| hook.failed()).map(hook_clause).collect();
-        if !clauses.is_empty() {
-            let _ = write!(text, "{HOOKS}{}", clauses.join("; "));
+        let failed_hooks = Vec::from_iter(event.hooks.iter().filter(|hook| hook.failed()).cloned());
+        if !failed_hooks.is_empty() {
+            let _ =
+                write!(text, ". Hook failures: {}", Vec::from_iter(failed_hooks.iter().map(hook_clause)).join("; "));
         }
-        self.with_context_line(service_kind(code), text, event.request_id.as_deref())
+        let report = Some(Box::new(Report { message: message.to_owned(), failed_hooks }));
+        CloudError { report, ..self.with_context_line(service_kind(code), text, event.request_id.as_deref()) }
     }
 
     /// Returns the error for a failed API call.
@@ -59,7 +58,8 @@ impl Context<'_> {
             Some(code) => format!("{} failed with {code:?}: {message}", error.call),
             None => format!("{} failed: {message}", error.call),
         };
-        self.with_context_line(error.effective_kind(), text, error.request_id.as_deref())
+        let report = Some(Box::new(Report { message: message.to_owned(), ..Report::default() }));
+        CloudError { report, ..self.with_context_line(error.effective_kind(), text, error.request_id.as_deref()) }
     }
 
     /// Returns the error for an expired deadline.
@@ -94,7 +94,7 @@ impl Context<'_> {
     }
 
     fn with_context_line(&self, kind: CloudErrorKind, mut text: String, request_id: Option<&str>) -> CloudError {
-        let _ = write!(text, "{CONTEXT_PREFIX}{}", self.type_name);
+        let _ = write!(text, "\n  type: {}", self.type_name);
         for (name, value) in [
             ("identifier", self.identifier),
             ("request token", self.request_token),
@@ -111,26 +111,6 @@ impl Context<'_> {
     }
 }
 
-const CONTEXT_PREFIX: &str = "\n  type: ";
-
-/// Returns a message without its context line and anything after it.
-pub fn summary(message: &str) -> &str {
-    message.split_once(CONTEXT_PREFIX).map_or(message, |(summary, _)| summary)
-}
-
-/// Returns what AWS wrote, without the code before it. The fields of [`CloudError`] are released, so none can hold it.
-pub(crate) fn aws_message(error: &CloudError) -> &str {
-    let summary = summary(&error.message);
-    let CloudErrorKind::Service { code } = &error.kind else { return summary };
-    summary.split_once(&format!("{code:?}: ")).map_or(summary, |(_, message)| message)
-}
-
-/// Whether a message of [`Context::event`] reports a hook that stopped the operation. One in mode WARN stops nothing.
-pub(crate) fn is_blocked_by_hook(message: &str) -> bool {
-    let (cause, hooks) = message.split_once(HOOKS).unwrap_or((message, ""));
-    cause.contains("hook(s) failed") || hooks.contains(&format!("{FAILURE_MODE}FAIL"))
-}
-
 fn service_kind(code: &str) -> CloudErrorKind {
     CloudErrorKind::Service { code: code.to_owned() }
 }
@@ -138,7 +118,7 @@ fn service_kind(code: &str) -> CloudErrorKind {
 fn hook_clause(hook: &Hook) -> String {
     format!(
         "HookName: {}, HookArn: {}, HookVersion: {}, Time: {}, HookMessage: {}, InvocationPoint: {}, \
-         {FAILURE_MODE}{}, HookStatus: {}",
+         FailureMode: {}, HookStatus: {}",
         hook.name,
         hook.arn,
         hook.version,

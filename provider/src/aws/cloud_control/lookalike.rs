@@ -50,7 +50,7 @@ fn is_longer_name(requested: &str, returned: &str) -> bool {
     is_name && !matches!(suffix, "" | "." | "/") && !suffix.starts_with(':')
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use serde_json::json;
 

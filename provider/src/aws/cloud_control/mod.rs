@@ -48,7 +48,7 @@ mod salvage;
 pub mod sdk;
 pub mod status;
 pub mod tap;
-pub(crate) mod tracking;
+pub mod tracking;
 mod wind_down;
 
 /// The Cloud Control client of a configured provider.
@@ -107,10 +107,9 @@ impl fmt::Debug for Redacted {
 ///
 /// Every method returns within a second of cancellation, and an update within two. After the engine's Cancel, a create
 /// may wait until its resource can be recorded.
-///
-/// The lifecycle writes through the `_tracked` methods. Their defaults suit a cloud whose requests end with the call.
 pub trait CloudControl: Send + Sync {
-    /// Creates a resource from `desired` and reads it back.
+    /// Creates a resource from `desired` and reads it back. `sent` is journaled, for a run that resumes the create with
+    /// other inputs.
     ///
     /// # Errors
     ///
@@ -119,7 +118,8 @@ pub trait CloudControl: Send + Sync {
         &self,
         operation: &Operation<'_>,
         desired: &Json,
-    ) -> impl Future<Output = Result<Created, CreateFailure>> + Send;
+        sent: &Outline,
+    ) -> impl Future<Output = (Result<Created, CreateFailure>, Receipt)> + Send;
 
     /// Returns the live model, or `None` if the resource does not exist.
     ///
@@ -171,6 +171,7 @@ pub trait CloudControl: Send + Sync {
         &self,
         operation: &Operation<'_>,
         identifier: &str,
+        create: RecordedCreate<'_>,
     ) -> impl Future<Output = Result<(), CloudError>> + Send;
 
     /// Shows a warning on the resource in the engine's display.
@@ -189,36 +190,6 @@ pub trait CloudControl: Send + Sync {
     /// Sends a debug message to the engine.
     fn debug(&self, _urn: &str, _message: &str) -> impl Future<Output = ()> + Send {
         std::future::ready(())
-    }
-
-    /// [`Self::create`] with a receipt. `sent` is journaled, for a run that resumes the create with other inputs.
-    fn create_tracked(
-        &self,
-        operation: &Operation<'_>,
-        desired: &Json,
-        _sent: &Outline,
-    ) -> impl Future<Output = (Result<Created, CreateFailure>, Receipt)> + Send {
-        async move { (self.create(operation, desired).await, Receipt::default()) }
-    }
-
-    /// [`Self::update`], whose failure comes with the token of its request if that may still be running.
-    fn update_tracked(
-        &self,
-        operation: &Operation<'_>,
-        identifier: &str,
-        patch: &Json,
-    ) -> impl Future<Output = Result<Model, (UpdateFailure, Option<String>)>> + Send {
-        async move { self.update(operation, identifier, patch).await.map_err(|failure| (failure, None)) }
-    }
-
-    /// [`Self::delete`] with the state's record of the create.
-    fn delete_tracked(
-        &self,
-        operation: &Operation<'_>,
-        identifier: &str,
-        _create: RecordedCreate<'_>,
-    ) -> impl Future<Output = Result<(), CloudError>> + Send {
-        self.delete(operation, identifier)
     }
 
     /// Polls a request once or, given its handler, until it ends. A cancellation in progress is awaited briefly.

@@ -160,7 +160,7 @@ pub(super) fn malformed(context: &Context<'_>, reason: &str) -> CloudError {
     context.other(CloudErrorKind::Malformed, format!("invalid GetResource response: {reason}"))
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use serde_json::json;
 

@@ -150,7 +150,7 @@ impl<A: Api> Client<A> {
             };
             let Some((policy, next_attempt)) = retry else {
                 let random_name =
-                    self.journal.steps.with(operation.urn, |step| step.name.as_ref()?.random(operation.urn));
+                    self.records.steps.with(operation.urn, |step| step.name.as_ref()?.random(operation.urn));
                 return Err(failure
                     .with_own_collision(&mut earlier, random_name.as_deref())
                     .with_earlier_attempts(earlier));

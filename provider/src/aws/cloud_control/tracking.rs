@@ -1,6 +1,4 @@
 //! The requests that a caller stores in the state, so that a later run can learn how they ended.
-//!
-//! The types are `pub` only because [`super::CloudControl`] mentions them. Other crates cannot name them.
 
 use std::time::Duration;
 
@@ -73,7 +71,7 @@ impl<A: Api> Client<A> {
     /// See [`super::CloudControl::may_read_again`].
     pub(super) async fn pause_before_reread(&self, repeats: usize) -> bool {
         // Only a deployment is made to wait. Other callers get one immediate repeat.
-        let pauses = if self.journal.claims.is_deployment() { &backoff::READ_WINDOW[..2] } else { &[Duration::ZERO] };
+        let pauses = if self.records.claims.is_deployment() { &backoff::READ_WINDOW[..2] } else { &[Duration::ZERO] };
         let Some(pause) = pauses.get(repeats) else { return false };
         self.cancellation.run_until_cancelled(sleep(*pause)).await.is_some()
     }

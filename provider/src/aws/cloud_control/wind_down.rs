@@ -45,7 +45,7 @@ impl<A: Api> Client<A> {
                 awaiter.observe(event);
             }
         };
-        let must_finish = is_free || (unproven && self.journal.can_resume(watch.operation.urn));
+        let must_finish = is_free || (unproven && self.records.journal.can_resume(watch.operation.urn));
         let cancels = interrupt == Interrupt::Canceled && !must_finish;
         tokio::join!(poll, self.cancel_request(watch.operation, cancels.then_some(token.as_str()), CANCEL_GRACE));
     }

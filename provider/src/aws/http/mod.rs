@@ -1,9 +1,8 @@
 //! The HTTP client of all AWS calls and credential sources, and the retries of a single call.
-//!
-//! The checks of a response are in [`super::identity::http`].
 
 use std::time::Duration;
 
+pub(crate) mod guard;
 pub(super) mod retry;
 mod system_roots;
 pub(super) mod tls;

@@ -28,7 +28,7 @@ use aws_smithy_types::config_bag::{ConfigBag, Storable, StoreReplace};
 use aws_smithy_types::retry::{ErrorKind, RetryConfig};
 use tokio::time::Instant;
 
-use crate::aws::identity::causes::causes;
+use crate::aws::causes::causes;
 use crate::aws::identity::expired_token;
 use crate::aws::identity::transient::{is_outage, is_transient};
 use crate::config::Configuration;

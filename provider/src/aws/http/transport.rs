@@ -28,8 +28,8 @@ use tower_service::Service;
 
 use super::tls::Trust;
 use super::{CONNECT_TIMEOUT, untrusted};
+use crate::aws::causes::{causes, root};
 use crate::aws::identity::Proxies;
-use crate::aws::identity::causes::{causes, root};
 
 const TCP_KEEPALIVE: Duration = Duration::from_secs(30);
 

@@ -10,8 +10,8 @@ use aws_sdk_sts::error::ProvideErrorMetadata;
 use super::Session;
 use super::codes::Kind;
 use super::diagnosis::MissingCredentials;
-use super::http::{describe_transport_error, never_connected};
 use super::rejection;
+use crate::aws::http::guard::{describe_transport_error, never_connected};
 use crate::config::ConfigError;
 use crate::diagnostics::hints::CHECK_NETWORK;
 

@@ -4,8 +4,8 @@ use std::error::Error as StdError;
 
 use aws_credential_types::provider::error::CredentialsError;
 
-use super::causes::{causes, root};
 use super::diagnosis::MissingCredentials;
+use crate::aws::causes::{causes, root};
 use crate::diagnostics::hints::RENEW_CREDENTIALS;
 
 /// The explanation of an error that a credential source caused, or `None` for any other error.

@@ -1,6 +1,6 @@
 //! Resolves credentials, region and account, and builds the SDK clients.
 //!
-//! The provider calls `connect_with` during Configure, so that process startup does not read the AWS files.
+//! The provider calls [`connect`] during Configure, so that process startup does not read the AWS files.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,9 +22,9 @@ use tokio::sync::OnceCell;
 use crate::aws::cloud_control::notices::Notices;
 use crate::aws::http::tls::Trust;
 use crate::aws::http::transport::Transport;
-use crate::aws::http::{CONNECT_TIMEOUT, retry, user_agent};
+use crate::aws::http::{CONNECT_TIMEOUT, guard, retry, user_agent};
 use crate::aws::rate_limit::RateLimiter;
-use crate::config::{self, Configuration, Connection, Environment};
+use crate::config::{self, Configuration, Environment};
 
 use account::Caller;
 pub use account::IdentityError;
@@ -38,12 +38,10 @@ pub(crate) use transient::{is_transient, is_transient_status};
 
 mod account;
 mod cache;
-pub(crate) mod causes;
 pub(crate) mod codes;
 pub mod credentials;
 mod diagnosis;
 pub(super) mod expired_token;
-pub mod http;
 mod local_endpoint;
 pub(crate) mod rejection;
 mod resolve;
@@ -79,29 +77,12 @@ pub struct Session {
 ///
 /// [`IdentityError::Profile`] if the selected profile or the CA bundle cannot be loaded, [`IdentityError::Config`] if there
 /// is no usable region.
-pub async fn connect(configuration: &Configuration) -> Result<Session, IdentityError> {
-    connect_with_warnings(configuration, &mut Vec::new())
-}
-
-/// Like [`connect`], which discards the warnings that this adds to `warnings`, such as that keys override the profile.
-///
-/// # Errors
-///
-/// As for [`connect`].
-pub fn connect_with_warnings(
+pub fn connect(
     configuration: &Configuration,
-    warnings: &mut Vec<String>,
-) -> Result<Session, IdentityError> {
-    connect_with(configuration, &Connection::from(configuration), &process_variable, warnings)
-}
-
-/// [`connect`] with all settings and a given environment. Warnings for the user are added to `warnings`.
-pub(crate) fn connect_with(
-    configuration: &Configuration,
-    connection: &Connection,
     environment: Environment<'_>,
     warnings: &mut Vec<String>,
 ) -> Result<Session, IdentityError> {
+    let connection = &configuration.connection;
     let resolver = Resolver::load(connection, environment);
     let chain = resolver.chain(&configuration.credentials, warnings).map_err(IdentityError::Profile)?;
     let region = resolver.region(configuration.region.as_deref())?;
@@ -114,7 +95,7 @@ pub(crate) fn connect_with(
     let transport = Transport::new(trust, Proxies::from_environment(environment));
     let urls = resolver.service_urls(&configuration.endpoints);
     let aws_warning = AwsWarning::new(&urls);
-    let client = http::guarded(transport.sdk_client());
+    let client = guard::guarded(transport.sdk_client());
     let client = match aws_warning.clone() {
         Some(warning) => warning.watch(client),
         None => client,
@@ -153,11 +134,6 @@ impl Session {
             ..Self::new(region.to_owned(), shared, self.urls.clone(), configuration)
         }
     }
-}
-
-#[allow(clippy::disallowed_methods)] // the edge, for callers that pass no environment
-fn process_variable(name: &str) -> Option<String> {
-    std::env::var(name).ok()
 }
 
 /// The settings that all clients share, without credentials.

@@ -8,9 +8,9 @@ use aws_smithy_runtime_api::client::result::{ConnectorError, SdkError};
 use aws_smithy_types::error::metadata::ProvideErrorMetadata;
 
 use super::MissingCredentials;
-use super::causes::causes;
 use super::codes::Kind;
-use super::http::RejectedResponse;
+use crate::aws::causes::causes;
+use crate::aws::http::guard::RejectedResponse;
 
 /// Marks the failure of a credential source as transient.
 #[derive(Debug, thiserror::Error)]

@@ -22,18 +22,13 @@ use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use crate::diagnostics::commands::ProviderFlags;
-use crate::inputs::autoname::origin::{CheckedName, NameOrigin};
 use crate::process::clock::Clock;
-use crate::step::Steps;
 
 use cache::{Cache, Tracked, stack};
-use claims::Claims;
 pub use entry::Entry;
 use entry::Line;
 use files::Files;
 pub use location::Place;
-use uploads::Uploads;
 
 mod cache;
 pub(crate) mod claims;
@@ -67,42 +62,25 @@ pub enum Outcome {
 pub struct Journal {
     /// `None` if the journal is disabled.
     cache: Option<Mutex<Cache>>,
-    /// They are here because the released API passes only a journal from one operation to the next.
-    pub(crate) steps: Steps,
-    pub(crate) uploads: Uploads,
-    pub(crate) claims: Claims,
-    pub(crate) flags: ProviderFlags,
     clock: Clock,
 }
 
+/// A disabled journal.
+impl Default for Journal {
+    fn default() -> Self {
+        Self { cache: None, clock: crate::process::clock::now }
+    }
+}
+
 impl Journal {
-    /// Returns a disabled journal.
-    pub fn off() -> Self {
-        Self {
-            cache: None,
-            steps: Steps::default(),
-            uploads: Uploads::default(),
-            claims: Claims::default(),
-            flags: ProviderFlags::default(),
-            clock: crate::process::clock::now,
-        }
-    }
-
-    /// Opens the journal in `folder`, which need not exist, and takes over abandoned entries. `None` disables it.
-    pub fn open(folder: Option<PathBuf>, place: &Place, clock: Clock) -> Self {
-        Self::open_with_former(folder, place, place, clock)
-    }
-
-    /// Also takes over the entries of `former`, the place that releases up to 1.85.1006 use for this run.
-    pub(crate) fn open_with_former(folder: Option<PathBuf>, place: &Place, former: &Place, clock: Clock) -> Self {
-        let uploads = Uploads::new(folder.as_deref(), place);
-        let Some(folder) = folder else { return Self { uploads, ..Self::off() } };
-        let claims = Claims::new(Some(&folder));
+    /// Opens the journal in `folder`, which need not exist, and takes over the abandoned entries of `place`. Stored
+    /// entries may also be under `former`, the place before `Place::lasting` has normalized it.
+    pub fn open(folder: PathBuf, place: &Place, former: &Place, clock: Clock) -> Self {
         let files = Files::new(folder, place.key()).also_reading(former.key());
         let found = files.read(clock());
         let mut cache = Cache::new(files, place.provider.clone());
         cache.take_over(found, clock().as_secs());
-        Self { cache: Some(Mutex::new(cache)), uploads, claims, clock, ..Self::off() }
+        Self { cache: Some(Mutex::new(cache)), clock }
     }
 
     /// Returns the current time in Unix seconds.
@@ -147,18 +125,10 @@ impl Journal {
         (name_property == property).then_some(name)
     }
 
-    /// Records or clears the generated name of a resource.
-    pub fn generated(&self, urn: &str, name: Option<(String, String)>) {
-        let origin = NameOrigin::Generated;
-        let name = name.map(|(property, name)| CheckedName { property, name: name.into(), origin });
-        self.steps.with(urn, |step| step.name = name);
-    }
-
-    /// Persists `entry`, with its generated name, before the request is sent.
+    /// Persists `entry` before the request is sent.
     pub fn begin(&self, mut entry: Entry) {
         let Some(mut cache) = self.cache() else { return };
         cache.answered.note_create(&entry.urn);
-        entry.name = self.steps.with(&entry.urn, |step| step.name.as_ref()?.generated()).or(entry.name);
         entry.provider = cache.provider.clone().or(entry.provider);
         let line = self.line(&mut cache, entry.clone());
         let written = cache.write(&[line]);
@@ -265,7 +235,6 @@ impl Journal {
 
     /// Ends the run. Returns warnings about resources that the state may lack, each once.
     pub(crate) fn finish(&self) -> Vec<String> {
-        self.claims.end_run();
         let Some(mut cache) = self.cache() else { return Vec::new() };
         let was_finished = std::mem::replace(&mut cache.finished, true);
         let unrecorded = cache.answered.take_unrecorded();

@@ -44,7 +44,7 @@ pub(crate) struct Record {
 }
 
 impl Uploads {
-    pub(super) fn new(journal: Option<&Path>, place: &Place) -> Self {
+    pub(crate) fn new(journal: Option<&Path>, place: &Place) -> Self {
         Self {
             folder: journal.map(|journal| journal.join("uploads")),
             place: place.clone(),

@@ -94,13 +94,13 @@ impl std::fmt::Debug for Response {
 }
 
 impl Services {
-    pub(crate) fn new(session: &Session, configuration: &Configuration, s3_use_path_style: bool) -> Self {
+    pub(crate) fn new(session: &Session, configuration: &Configuration) -> Self {
         let token_bucket = identity::token_bucket(configuration);
         Self {
             sdk_config: session.sdk_config.clone(),
             region: session.region.clone(),
             clock: AwsClock::new(&session.sdk_config),
-            s3_use_path_style,
+            s3_use_path_style: configuration.connection.s3_use_path_style,
             presigning_credentials: tokio::sync::Mutex::default(),
             presigning_failure: LastFailure::default(),
             urls: session.urls.clone(),

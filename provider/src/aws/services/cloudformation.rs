@@ -82,7 +82,7 @@ impl CloudFormation {
     /// Creates a client in the region of `session`.
     #[must_use]
     pub fn new(session: &Session, configuration: &Configuration) -> Self {
-        Self(Services::new(session, configuration, false))
+        Self(Services::new(session, configuration))
     }
 
     /// Moves the client to another region of the partition.

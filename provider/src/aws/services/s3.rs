@@ -122,8 +122,8 @@ impl Services {
 #[cfg(unix)]
 mod tests {
     use super::*;
-    use crate::aws::identity::connect_with;
-    use crate::config::{self, Connection};
+    use crate::aws::identity::connect;
+    use crate::config;
 
     #[tokio::test]
     async fn concurrent_presigning_shares_a_failed_prompt() {
@@ -137,10 +137,9 @@ mod tests {
             "AWS_CONFIG_FILE" => file.to_str().map(str::to_owned),
             _ => None,
         };
-        let configuration = config::read(&value::Map::new(), &Default::default(), &environment).unwrap();
-        let connection = Connection::from(&configuration);
-        let session = connect_with(&configuration, &connection, &environment, &mut Vec::new()).unwrap();
-        let services = Services::new(&session, &configuration, false);
+        let configuration = config::read(&value::Map::new(), &Default::default(), None, &environment).unwrap();
+        let session = connect(&configuration, &environment, &mut Vec::new()).unwrap();
+        let services = Services::new(&session, &configuration);
         for round in 1..=2 {
             let results = futures_util::future::join_all((0..8).map(|_| services.long_lived_credentials())).await;
             assert!(results.iter().all(Result::is_err));

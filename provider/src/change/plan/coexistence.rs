@@ -58,7 +58,7 @@ fn values_at<'v>(members: &'v Map, object: Object, path: &str) -> Vec<&'v Value>
     found
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use std::collections::BTreeMap;
 

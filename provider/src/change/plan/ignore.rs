@@ -45,7 +45,7 @@ pub(crate) fn reset_checked(
 fn withhold_default_tags(resource_type: ResourceType, ignored: &IgnoreChanges, old: &Map, news: &mut Map) {
     let Some(name) = resource_type.resource.tags().map(|tags| tags.property) else { return };
     let old_keys = tags::keys(old.get(name));
-    let is_added = |key: &str| resource_type.tags.defaults().contains_key(key) && !old_keys.contains(key);
+    let is_added = |key: &str| resource_type.settings.default_tags.contains_key(key) && !old_keys.contains(key);
     if !ignored.lists_entries_of(name) || !tags::keys(news.get(name)).into_iter().any(is_added) {
         return;
     }
@@ -128,6 +128,7 @@ mod tests {
     use serde_json::{Value as Json, json};
 
     use super::*;
+    use crate::model::requests::Settings;
 
     fn members(json: &Json) -> Map {
         value::json::from_json(json).as_object().cloned().unwrap_or_default()
@@ -179,11 +180,10 @@ mod tests {
         assert_eq!(reset(&["o.x".to_owned()], &secret(1), &members(&json!({ "o": { "x": 2 } }))), Some(marked));
     }
 
-    #[cfg(feature = "embedded")]
     #[test]
     fn ignored_tags_withhold_new_default_tags() {
         let defaults = tags::DefaultTags::from([("team".to_owned(), "a".into())]);
-        let tags = tags::TagRules::default().with_defaults(&defaults).leaked();
+        let settings = &*Box::leak(Box::new(Settings { default_tags: defaults.clone(), ..Settings::default() }));
         for (cfn_type, own) in [
             ("AWS::Logs::LogGroup", json!([{ "key": "k", "value": "v" }])),
             ("AWS::SSM::Parameter", json!({ "k": "v" })),
@@ -197,7 +197,7 @@ mod tests {
                 // From the second run on, the engine's inputs have the default tag.
                 for engine_inputs in [&members(&old), &checked] {
                     let found = reset_checked(
-                        ResourceType { resource, tags },
+                        ResourceType { resource, settings },
                         &IgnoreChanges::parse(&[path.to_owned()]),
                         &members(&old),
                         Some(engine_inputs),

@@ -80,7 +80,7 @@ impl Stable {
     }
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     #[test]
     fn stable_output_table_lists_real_outputs() {

@@ -9,11 +9,12 @@ use aws_sdk_cloudcontrol::error::ProvideErrorMetadata;
 
 use super::report::Report;
 use super::{INVALID_SETTINGS, UNREAD_SETTINGS};
+use crate::aws::http::guard;
 use crate::aws::identity::{self, Resolver, Session};
 use crate::cli::stack::{Settings, Stack};
 use crate::cli::state::State;
 use crate::cli::variable;
-use crate::config::{self, Configuration, Connection, region};
+use crate::config::{self, Configuration, region};
 use crate::diagnostics::commands::{Argument, Pulumi};
 
 pub(super) const LABELS: [&str; 4] = ["region", "credentials", "account", "endpoint"];
@@ -44,13 +45,13 @@ async fn check_connection(stack: Option<&Stack>, report: &mut Report<impl Write>
     ensure!(failures.is_empty(), "{}", failures.join("; "));
 
     let no_variables = BTreeMap::new();
-    let configuration = Configuration { max_attempts: Some(1), ..config::read(settings, &no_variables, &variable)? };
-    let connection = Connection::read(settings, &no_variables)?;
-    let resolver = Resolver::load(&connection, &variable);
+    let configuration =
+        Configuration { max_attempts: Some(1), ..config::read(settings, &no_variables, None, &variable)? };
+    let resolver = Resolver::load(&configuration.connection, &variable);
     let is_explicit = stack.is_some_and(|stack| stack.state.as_ref().is_ok_and(State::has_only_explicit_providers));
     let has_unread_state = stack.is_some_and(|stack| stack.state.is_err());
     let mut warnings = config::warnings(settings);
-    let connected = identity::connect_with(&configuration, &connection, &variable, &mut warnings);
+    let connected = identity::connect(&configuration, &variable, &mut warnings);
 
     let classic = |key: &str| classic.get(key).filter(|value| !value.is_empty() && !is_explicit);
     if classic("profile").is_some_and(|profile| !resolver.uses_profile(&configuration, profile)) {
@@ -62,18 +63,15 @@ async fn check_connection(stack: Option<&Stack>, report: &mut Report<impl Write>
     warnings.iter().for_each(|warning| report.line("warning", warning));
 
     let session = match connected {
-        Err(identity::IdentityError::Config(config::ConfigError::MissingRegion)) if is_explicit => {
+        Err(identity::IdentityError::Config(config::ConfigError::MissingRegion { .. })) if is_explicit => {
             report.line("region", "not set, and not needed, because every resource has an explicit provider");
             report.omit(&LABELS[1..], "no region is set; to check those of the environment, set AWS_REGION");
             return Ok(());
         }
-        Err(identity::IdentityError::Config(config::ConfigError::MissingRegion)) if has_unread_state => {
+        Err(identity::IdentityError::Config(config::ConfigError::MissingRegion { .. })) if has_unread_state => {
             report.line("region", "not set; the state was not read, so it is unknown whether a resource needs it");
             report.omit(&LABELS[1..], "no region is set");
             return Ok(());
-        }
-        Err(identity::IdentityError::Config(config::ConfigError::MissingRegion)) => {
-            bail!(config::ConfigError::missing_region_message(&resolver.missing_region_cause()))
         }
         result => result?,
     };
@@ -142,7 +140,7 @@ async fn check_endpoint(session: &Session) -> Result<Option<String>> {
             (Some(code), _) => Ok(Some(format!("{url} is reachable (ListResourceRequests returned {code})"))),
             (None, Some(response)) => bail!("{url} is not Cloud Control (HTTP {}); check the URL", response.status()),
             (None, None) => {
-                bail!("{}; check the URL and proxy settings", identity::http::describe_transport_error(&error))
+                bail!("{}; check the URL and proxy settings", guard::describe_transport_error(&error))
             }
         },
     }

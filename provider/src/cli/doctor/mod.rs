@@ -5,7 +5,6 @@
 mod aws;
 mod report;
 #[cfg(test)]
-#[cfg(feature = "embedded")]
 mod tests;
 
 use std::io::Write;
@@ -19,7 +18,8 @@ use super::project::Project;
 use super::sst::Sst;
 use super::stack::{Lock, Stack};
 use super::state::State;
-use super::{PROGRAM, ResourceByToken, findings, home, plugin_report, variable};
+use super::{PROGRAM, findings, home, plugin_report, variable};
+use crate::catalog::Catalog;
 use crate::config::lock::{self, Setting};
 use crate::config::redaction;
 use crate::diagnostics::newer;
@@ -31,12 +31,7 @@ const ATTACHED: &str = "the attached provider cannot be identified";
 const UNREAD_SETTINGS: &str = "the stack's settings were not read";
 const INVALID_SETTINGS: &str = "a setting is missing or invalid";
 
-pub(super) async fn run(
-    name: Option<&str>,
-    is_strict: bool,
-    types: ResourceByToken,
-    out: &mut impl Write,
-) -> Result<()> {
+pub(super) async fn run(name: Option<&str>, is_strict: bool, catalog: Catalog, out: &mut impl Write) -> Result<()> {
     let mut report = Report::new(out);
     let project = Project::find();
     match Sst::find(project.as_ref().ok().and_then(Option::as_ref))? {
@@ -47,7 +42,7 @@ pub(super) async fn run(
                 true => Some(Stack::read(name, has_project).await),
                 false => None,
             };
-            check(project, stack.as_slice(), types, &mut report).await;
+            check(project, stack.as_slice(), catalog, &mut report).await;
         }
     }
 
@@ -64,18 +59,13 @@ pub(super) struct Outcome {
 }
 
 /// Prints the report for stacks of the current project.
-pub(super) async fn report(stacks: &[Stack], types: ResourceByToken, out: &mut impl Write) -> Outcome {
+pub(super) async fn report(stacks: &[Stack], catalog: Catalog, out: &mut impl Write) -> Outcome {
     let mut report = Report::new(out);
-    check(Project::find(), stacks, types, &mut report).await;
+    check(Project::find(), stacks, catalog, &mut report).await;
     Outcome { has_errors: report.has_errors, has_steps: report.has_steps, has_gaps: report.has_gaps }
 }
 
-async fn check(
-    project: Result<Option<Project>>,
-    stacks: &[Stack],
-    types: ResourceByToken,
-    report: &mut Report<impl Write>,
-) {
+async fn check(project: Result<Option<Project>>, stacks: &[Stack], catalog: Catalog, report: &mut Report<impl Write>) {
     report.line("version", &super::version());
     check_engine(report);
     if let Some(warning) = home::mismatch() {
@@ -99,7 +89,7 @@ async fn check(
     }
 
     for stack in stacks {
-        check_stack(stack, lookup.as_ref(), types, report).await;
+        check_stack(stack, lookup.as_ref(), catalog, report).await;
     }
     if stacks.is_empty() {
         report.skip("stack", "none is named or selected");
@@ -109,7 +99,7 @@ async fn check(
     }
 }
 
-async fn check_stack(stack: &Stack, lookup: Option<&Lookup>, types: ResourceByToken, report: &mut Report<impl Write>) {
+async fn check_stack(stack: &Stack, lookup: Option<&Lookup>, catalog: Catalog, report: &mut Report<impl Write>) {
     report.secrets = stack.settings().map(|settings| redaction::secrets(&settings.own)).unwrap_or_default();
     // Without a name, the failure of the settings has this label.
     if stack.name.is_some() || stack.settings().is_some() {
@@ -120,9 +110,9 @@ async fn check_stack(stack: &Stack, lookup: Option<&Lookup>, types: ResourceByTo
     }
 
     check_state(stack, lookup, report);
-    let has_unknown_types = check_types(stack, types, report);
+    let has_unknown_types = check_types(stack, catalog, report);
     check_settings(stack, report);
-    check_resources(stack, types, has_unknown_types, report);
+    check_resources(stack, catalog, has_unknown_types, report);
     aws::check(Some(stack), report).await;
 }
 
@@ -170,9 +160,9 @@ fn check_state(stack: &Stack, lookup: Option<&Lookup>, report: &mut Report<impl 
 }
 
 /// Returns whether the state has a type that this provider lacks.
-fn check_types(stack: &Stack, types: ResourceByToken, report: &mut Report<impl Write>) -> bool {
-    let (Ok(state), Some(find)) = (&stack.state, types) else { return false };
-    let unknown = state.unknown_types(|token| find(token).is_some()).join(", ");
+fn check_types(stack: &Stack, catalog: Catalog, report: &mut Report<impl Write>) -> bool {
+    let Ok(state) = &stack.state else { return false };
+    let unknown = state.unknown_types(|token| (catalog.resource)(token).is_some()).join(", ");
     if !unknown.is_empty() {
         report.doubt("the state has an unknown type");
         let finding = format!("this provider cannot update, refresh or delete these types in the state: {unknown}");
@@ -181,12 +171,12 @@ fn check_types(stack: &Stack, types: ResourceByToken, report: &mut Report<impl W
     !unknown.is_empty()
 }
 
-/// Never affects the exit status, on which the CI scripts of earlier releases rely.
-fn check_resources(stack: &Stack, types: ResourceByToken, has_unknown_types: bool, report: &mut Report<impl Write>) {
+/// Never affects the exit status: a step for the user must not fail a pipeline.
+fn check_resources(stack: &Stack, catalog: Catalog, has_unknown_types: bool, report: &mut Report<impl Write>) {
     let settings = stack.guard_settings();
     let found = stack.state.as_ref().ok().ok_or("the state was not read").and_then(|state| {
         let context = findings::Context {
-            resource_by_token: types.ok_or("this build has no resource metadata")?,
+            resource_by_token: catalog.resource,
             has_own_providers: state.has_own_providers(),
             is_protected: stack.protection() == Some((Some(true), false)),
             consents: settings.as_ref().map(|settings| &settings.consents),

@@ -5,7 +5,6 @@ use anyhow::anyhow;
 use super::*;
 use crate::cli::stack::Settings;
 
-const TYPES: ResourceByToken = Some(generated::resource);
 const EMPTY: &str = r#"{"deployment": {}}"#;
 
 fn stack(settings: Result<Settings>, export: &str) -> Stack {
@@ -15,7 +14,7 @@ fn stack(settings: Result<Settings>, export: &str) -> Stack {
 
 async fn printed(stack: &Stack) -> String {
     let mut out = Vec::new();
-    check_stack(stack, None, TYPES, &mut Report::new(&mut out)).await;
+    check_stack(stack, None, Catalog::built_in(), &mut Report::new(&mut out)).await;
     String::from_utf8(out).unwrap()
 }
 
@@ -49,15 +48,14 @@ async fn invalid_setting_is_the_only_failure() {
 #[test]
 fn resources_that_were_not_checked_say_so_and_fail_nothing() {
     let odd_record = r#"{"deployment": {"resources": [{"type": "a", "id": 1}]}}"#;
-    for (export, types, has_unknown_types, expected) in [
-        (r#"{"deployment": {"resou"#, TYPES, false, "not checked, because the state was not read"),
-        (odd_record, TYPES, false, "not checked, because a record"),
-        (EMPTY, None, false, "not checked, because this build"),
-        (EMPTY, TYPES, true, "not checked in full"),
+    for (export, has_unknown_types, expected) in [
+        (r#"{"deployment": {"resou"#, false, "not checked, because the state was not read"),
+        (odd_record, false, "not checked, because a record"),
+        (EMPTY, true, "not checked in full"),
     ] {
         let mut out = Vec::new();
         let mut report = Report::new(&mut out);
-        check_resources(&stack(Ok(Settings::default()), export), types, has_unknown_types, &mut report);
+        check_resources(&stack(Ok(Settings::default()), export), Catalog::built_in(), has_unknown_types, &mut report);
         assert!(report.has_gaps && !report.has_errors && report.doubts.is_empty());
         let report = String::from_utf8(out).unwrap();
         assert!(report.starts_with(&format!("resources    {expected}")), "{report}");

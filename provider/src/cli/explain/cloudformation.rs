@@ -19,7 +19,7 @@ pub(super) fn add_availability(page: &mut Page, resource: Resource) {
 }
 
 /// Gives each property its CloudFormation name, and marks the inputs that AWS requires. `path` is the selected property.
-pub(super) fn add_names(page: &mut Page, resource: Resource, path: &str) {
+pub(super) fn add_names(page: &mut Page, resource: Resource, path: &str, schema: Option<&str>) {
     // The page of a nested property does not name the type that has it.
     for section in page.sections.iter_mut().filter(|_| !path.contains('.')) {
         name_properties(section, resource.properties());
@@ -31,7 +31,7 @@ pub(super) fn add_names(page: &mut Page, resource: Resource, path: &str) {
     }
 
     // An SDK does not require a name that the provider can generate.
-    let required = required_by_aws(resource.cfn_type());
+    let required = schema.and_then(required_by_aws).unwrap_or_default();
     for section in page.sections.iter_mut().filter(|section| section.title == INPUTS) {
         for input in &mut section.properties {
             input.required |= required.iter().any(|name| input.cfn_name == Some(name.as_str()));
@@ -59,18 +59,7 @@ fn name_properties(section: &mut Section, properties: Properties) {
     }
 }
 
-#[cfg(feature = "embedded")]
-fn required_by_aws(cfn_type: &str) -> Vec<String> {
-    let read = || {
-        let schema = cfn::bundle::Bundle::open(generated::RESOURCE_SCHEMAS_ZST).ok()?.read(cfn_type).ok()??;
-        let mut schema: serde_json::Value = serde_json::from_str(&schema).ok()?;
-        serde_json::from_value(schema.get_mut("required")?.take()).ok()
-    };
-    read().unwrap_or_default()
-}
-
-/// Without the resource schemas, only the inputs that an SDK requires are marked.
-#[cfg(not(feature = "embedded"))]
-fn required_by_aws(_: &str) -> Vec<String> {
-    Vec::new()
+fn required_by_aws(schema: &str) -> Option<Vec<String>> {
+    let mut schema: serde_json::Value = serde_json::from_str(schema).ok()?;
+    serde_json::from_value(schema.get_mut("required")?.take()).ok()
 }

@@ -1,12 +1,11 @@
 //! The `explain` command. It prints pages as text, or as the JSON from which `tools/reference` builds static pages.
 
+use crate::catalog::Catalog;
 use std::io::Write;
 
 use anyhow::Result;
 use lowering::package::slim::select_services;
-use metadata::view::Resource;
 
-use super::Embedded;
 use super::schema::{Package, decode};
 use page::Source;
 
@@ -38,27 +37,22 @@ pub(super) struct Arguments {
     pages: Option<String>,
 }
 
-pub(super) fn run(
-    embedded: Embedded,
-    resource_by_token: fn(&str) -> Option<Resource>,
-    arguments: &Arguments,
-    out: &mut impl Write,
-) -> Result<()> {
+pub(super) fn run(catalog: Catalog, arguments: &Arguments, out: &mut impl Write) -> Result<()> {
     if let Some(text) = arguments.name.as_deref().and_then(manual::find) {
         return Ok(out.write_all(text?.as_bytes())?);
     }
 
     let services = arguments.pages.as_deref().unwrap_or_default().split([',', ' ']);
     let services: Vec<_> = services.filter(|service| !service.is_empty()).map(str::to_owned).collect();
-    let json = decode(embedded)?;
+    let json = decode(catalog)?;
     let json = if services.is_empty() { json } else { select_services(&json, &services)? };
     let package: Package<'_> = serde_json::from_slice(&json)?;
-    let source = Source { package: &package, resource_by_token };
+    let source = Source { package: &package, resource_by_token: catalog.resource };
 
     if let Some(argument) = &arguments.name {
         let (name, path) = argument.split_once('.').unwrap_or((argument, ""));
         let (token, entry) =
-            package.find(embedded, name).map_err(|error| classic::answer(&package, argument).unwrap_or(error))?;
+            package.find(catalog, name).map_err(|error| classic::answer(&package, argument).unwrap_or(error))?;
         let mut page = source.page(token, &serde_json::from_str(entry.get())?);
         for property in path.split_terminator('.') {
             source.select(&mut page, property)?;
@@ -66,11 +60,11 @@ pub(super) fn run(
         if arguments.nested {
             source.add_nested_types(&mut page, usize::MAX)?;
         }
-        if let Some(resource) = resource_by_token(token).filter(|_| path.is_empty()) {
+        if let Some(resource) = (catalog.resource)(token).filter(|_| path.is_empty()) {
             cloudformation::add_availability(&mut page, resource);
         }
-        if let Some(resource) = (embedded.resource_by_cfn_type)(name) {
-            cloudformation::add_names(&mut page, resource, path);
+        if let Some(resource) = (catalog.resource_by_cfn_type)(name) {
+            cloudformation::add_names(&mut page, resource, path, (catalog.schema)(resource.cfn_type()).as_deref());
         }
         return Ok(out.write_all(text::render(&page).as_bytes())?);
     }

@@ -9,7 +9,6 @@ mod old_resources;
 mod records;
 mod secrets;
 #[cfg(test)]
-#[cfg(feature = "embedded")]
 mod tests;
 
 use std::time::Duration;

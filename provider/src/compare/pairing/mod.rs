@@ -44,11 +44,12 @@ use keys::{KEYS, identifier_properties};
 use similarity::Veto;
 
 pub(crate) use keys::{has_another_key, identifier_of};
-pub(crate) use pairs::{Pairs, unmatched};
+pub use pairs::Pairs;
+pub(crate) use pairs::unmatched;
 
 /// The evidence that makes two elements partners, in the order in which it counts.
 #[derive(Clone, Copy)]
-pub(crate) enum By {
+pub enum By {
     /// Equal values, at the same index if possible.
     Equality,
     /// The readable values of the first element match.
@@ -85,16 +86,18 @@ impl By {
 
 /// The evidence for the elements that [`By::UniqueString`] would leave without a partner.
 #[derive(Clone, Copy)]
-pub(crate) enum Fallback {
+pub enum Fallback {
+    /// They stay without one.
     None,
     /// At least half of the properties are equal, and no identifier differs.
     Similarity,
+    /// They have the same index.
     Position,
 }
 
 /// The place of a list's elements. With the position of the first list in the inputs, its property transforms apply too.
 #[derive(Clone, Copy)]
-pub(crate) struct Element<'p> {
+pub struct Element<'p> {
     place: Place,
     list: InputPath<'p>,
 }
@@ -113,7 +116,7 @@ impl<'p> From<(Place, InputPath<'p>)> for Element<'p> {
 
 impl<'a> Pairs<'a> {
     /// Finds the partners in `second` of the elements of `first`.
-    pub(crate) fn of<'p>(first: &'a [Value], second: &'a [Value], element: impl Into<Element<'p>>, by: By) -> Self {
+    pub fn of<'p>(first: &'a [Value], second: &'a [Value], element: impl Into<Element<'p>>, by: By) -> Self {
         Self::none(first, second).by(by, element.into())
     }
 

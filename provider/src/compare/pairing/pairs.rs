@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use value::Value;
 
 /// The partners between the elements of two lists. No element has more than one.
-pub(crate) struct Pairs<'a> {
+pub struct Pairs<'a> {
     pub(super) first: &'a [Value],
     pub(super) second: &'a [Value],
     /// For each element of `first`, its index in `second`.
@@ -75,7 +75,7 @@ impl<'a> Pairs<'a> {
     }
 
     /// The index of each first element's partner, for a caller that edits one of the lists.
-    pub(crate) fn into_second_indexes(self) -> Vec<Option<usize>> {
+    pub fn into_second_indexes(self) -> Vec<Option<usize>> {
         self.found
     }
 

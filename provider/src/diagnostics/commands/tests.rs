@@ -96,7 +96,8 @@ fn aws_command_has_the_region_and_the_profile() {
         );
     }
 
-    assert!(CHECK_REQUESTS.ends_with(&ProviderFlags::default().request_status(None)));
+    let listing = ProviderFlags::default().request_status(None);
+    assert_eq!(listing, "aws cloudcontrol list-resource-requests --region <REGION>");
     assert_eq!(aws_for_profile("sso login", "shop prod"), "aws sso login --profile 'shop prod'");
 }
 

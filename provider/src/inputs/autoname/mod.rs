@@ -11,7 +11,7 @@ mod affixes;
 mod fit;
 pub(crate) mod former;
 pub(crate) mod nested;
-pub(crate) mod origin;
+pub mod origin;
 mod random;
 mod stems;
 
@@ -21,6 +21,7 @@ use value::{Map, Urn, Value};
 
 use crate::inputs::validate::NamePattern;
 use crate::model::names::NameRule;
+use crate::model::requests::FailureKind;
 use crate::model::requests::{AutoNamingSettings, CheckFailure, EngineNaming, EngineNamingMode};
 
 use fit::Fit;
@@ -102,16 +103,8 @@ impl Naming<'_> {
     /// Adds a name to `news` if it has none: the one in `olds`, or else a new one, unless autonaming is disabled or the
     /// pattern rejects every generated name.
     ///
-    /// # Errors
-    ///
-    /// See [`NamingError`].
-    pub fn apply(self, olds: &Map, news: &mut Map) -> Result<(), NamingError> {
-        self.apply_with(None, olds, news).map(drop)
-    }
-
-    /// [`Self::apply`] with the rules of the type. If the service would reject every generated name, returns the
-    /// failure to report in case the name is required.
-    pub(crate) fn apply_with(
+    /// If the service would reject every generated name, returns the failure to report in case the name is required.
+    pub(crate) fn apply(
         self,
         rule: Option<&NameRule>,
         olds: &Map,
@@ -179,7 +172,7 @@ impl Naming<'_> {
             "missing required property {property}: no generated name matches {}; set it in the program",
             patterns.join(" and ")
         );
-        CheckFailure { property: property.to_owned(), reason }
+        CheckFailure { property: property.to_owned(), reason, kind: FailureKind::Missing }
     }
 
     fn check_proposal(self, name: String) -> Result<String, NamingError> {

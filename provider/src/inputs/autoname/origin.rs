@@ -13,7 +13,8 @@ use super::{has_generated_name, looks_random, variants};
 
 /// The source of a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum NameOrigin {
+pub enum NameOrigin {
+    /// The program sets it.
     Program,
     /// Check took it from the old inputs, or the engine enforced it.
     Supplied,
@@ -30,10 +31,13 @@ impl NameOrigin {
 
 /// The name that a Check returned.
 #[derive(Debug, Clone)]
-pub(crate) struct CheckedName {
-    pub(crate) property: String,
-    pub(crate) name: Value,
-    pub(crate) origin: NameOrigin,
+pub struct CheckedName {
+    /// The input that has the name.
+    pub property: String,
+    /// The name, which may be secret.
+    pub name: Value,
+    /// Where it comes from.
+    pub origin: NameOrigin,
 }
 
 impl CheckedName {

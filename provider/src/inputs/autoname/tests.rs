@@ -21,7 +21,7 @@ fn trim(random_suffix_min_length: usize) -> Option<AutoNamingSettings> {
 
 fn apply(naming: Naming<'_>, olds: &Map, news: &[(&str, Value)]) -> Result<Option<Value>, NamingError> {
     let mut news: Map = news.iter().map(|(key, value)| ((*key).to_owned(), value.clone())).collect();
-    naming.apply(olds, &mut news)?;
+    naming.apply(None, olds, &mut news)?;
     Ok(news.get(naming.spec.property).cloned())
 }
 

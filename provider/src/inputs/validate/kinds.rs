@@ -10,9 +10,9 @@ use super::findings::Finding;
 use super::messages::{self, DisplayValue};
 use super::path::{Path, Step};
 use crate::diagnostics::suggest::closest;
-use crate::diagnostics::unknown_property;
 use crate::model::convert::{MAX_EXACT_INTEGER, kind_name};
 use crate::model::requests::CheckFailure;
+use crate::model::requests::FailureKind;
 use crate::model::{union, writes};
 
 /// Inside a union or a secret, this module does not check required properties.
@@ -48,7 +48,7 @@ fn explain_delete_option(resource: Resource, failure: &mut CheckFailure) {
              `retainOnDelete` if the resource must stay",
             effect.unwrap_or_default()
         );
-        failure.reason = unknown_property::with_explanation(name, &explanation);
+        *failure = CheckFailure::invalid(name, format!("unknown property {name}: {explanation}"));
     }
 }
 
@@ -82,7 +82,9 @@ impl<'a> Validator<'a> {
         for property in properties.iter().filter(|property| property.input() && property.required()) {
             if members.get(property.name()).is_none_or(Value::is_null) {
                 self.at(Step::Member(property.name()), |this| {
-                    this.fail(|path| format!("missing required property {path}"))
+                    let finding =
+                        this.failure(FailureKind::Missing, |path| format!("missing required property {path}"));
+                    this.found.failures.push(finding);
                 });
             }
         }
@@ -90,15 +92,16 @@ impl<'a> Validator<'a> {
 
     fn unknown_property(&mut self, name: &str, properties: Properties) {
         if properties.get(name).is_some() {
-            self.fail(|path| unknown_property::with_explanation(path, "it is a read-only output"));
+            self.fail(|path| format!("unknown property {path}: it is a read-only output"));
             return;
         }
         let names = properties.iter().filter(|property| property.input()).map(Property::name);
-        let suggestion = closest(name, names);
-        self.fail(|path| match suggestion {
-            Some(suggestion) => unknown_property::with_suggestion(path, suggestion),
-            None => unknown_property::plain(path),
-        });
+        let kind = FailureKind::Unknown { has_suggestion: false };
+        let mut finding = self.failure(kind, |path| format!("unknown property {path}"));
+        if let Some(suggestion) = closest(name, names) {
+            finding.message.suggest(suggestion);
+        }
+        self.found.failures.push(finding);
     }
 
     fn value(&mut self, value: &'a Value, ty: Type, strictness: Strictness) {
@@ -196,13 +199,19 @@ impl<'a> Validator<'a> {
     }
 
     fn fail(&mut self, reason: impl Fn(&str) -> String) {
+        self.found.failures.push(self.failure(FailureKind::Invalid, reason));
+    }
+
+    fn failure(&self, kind: FailureKind, reason: impl Fn(&str) -> String) -> Finding {
         let path = if self.is_untyped { self.path.for_warning() } else { self.path.for_error() };
-        self.found.failures.push(self.finding(reason(&path), &reason(""), ""));
+        let mut finding = self.finding(reason(&path), &reason(""), "");
+        finding.message.kind = kind;
+        finding
     }
 
     fn finding(&self, reason: String, problem: &str, value: &str) -> Finding {
         Finding {
-            message: CheckFailure { property: self.path.property(), reason },
+            message: CheckFailure::invalid(self.path.property(), reason),
             identity: format!("{} {problem}", self.path.without_indexes()),
             value: Some(value.to_owned()),
             is_dated: false,

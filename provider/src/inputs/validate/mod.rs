@@ -19,7 +19,7 @@ use value::Map;
 
 use crate::inputs::python_keys;
 use crate::model::place::revealed;
-use crate::model::requests::CheckFailure;
+use crate::model::requests::{CheckFailure, FailureKind};
 use findings::{Existing, Finding};
 
 pub use schema::{NamePattern, Schema, Schemas};
@@ -77,8 +77,8 @@ impl Validation {
             let mut olds = olds.clone();
             olds.retain(|name, _| !name.starts_with("__"));
             python_keys::translate(resource.properties(), &mut olds);
-            let is_tolerated = |Finding { message: CheckFailure { property, reason }, .. }: &Finding| {
-                reason.starts_with("missing required")
+            let is_tolerated = |Finding { message: CheckFailure { property, kind, .. }, .. }: &Finding| {
+                *kind == FailureKind::Missing
                     && (property.contains('.') || resource.write_only().contains(property.as_str()))
             };
             let existing = |olds: &Map| {

@@ -200,7 +200,7 @@ impl<'a> Walker<'a> {
             let mut value = String::new();
             let is_known = matches!(instance.shape, Shape::Members(_) | Shape::Items(_))
                 || keywords::serialize(instance, &mut value);
-            let message = CheckFailure { property: self.path.property(), reason };
+            let message = CheckFailure::invalid(self.path.property(), reason);
             self.found.push(Finding { message, identity, value: is_known.then_some(value), is_dated: false });
         }
     }

@@ -7,10 +7,10 @@ use metadata::view::Resource;
 use value::Urn;
 
 use super::{class, data, id_format, is_about_the_resource};
+use crate::aws::cloud_control::CloudError;
 use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::message_patterns::{BLOCKED_AFTER_DELETE, contains_any};
 use crate::aws::cloud_control::tracking::Existence;
-use crate::aws::cloud_control::{CloudError, failure};
 use crate::diagnostics::commands::{self, Argument, ProviderFlags, Pulumi};
 use crate::diagnostics::manual::{Advice, Topic};
 use crate::diagnostics::redact::Secrets;
@@ -18,15 +18,15 @@ use crate::step::Namesake;
 
 /// What the provider knows about a failed create besides its error.
 #[derive(Default)]
-pub(in crate::lifecycle) struct Facts {
-    pub existence: Existence,
+pub struct Facts {
+    pub(in crate::lifecycle) existence: Existence,
     /// A replaced resource of the stack that had the name.
-    pub namesake: Option<Namesake>,
+    pub(in crate::lifecycle) namesake: Option<Namesake>,
     /// The id of the entry that the create replaces. A forced replacement looks like the create of a new resource.
-    pub replaces: Option<String>,
-    pub provider: ProviderFlags,
+    pub(in crate::lifecycle) replaces: Option<String>,
+    pub(in crate::lifecycle) provider: ProviderFlags,
     /// Those of the inputs, which an id may contain.
-    pub secrets: Secrets,
+    pub(in crate::lifecycle) secrets: Secrets,
 }
 
 /// The step that imports `id` in place of the entry `current`. The engine ignores an id that the entry has already.
@@ -81,7 +81,7 @@ pub(super) fn advice(resource: Resource, urn: &Urn, error: &CloudError, facts: &
          caution: do not change the name if a resource of this stack already has it and must keep its data.";
 
     // No resource has a name that is only blocked, and the general advice says how long to wait.
-    let class = class(error).filter(|_| !contains_any(failure::aws_message(error), BLOCKED_AFTER_DELETE))?;
+    let class = class(error).filter(|_| !contains_any(error.aws_message(), BLOCKED_AFTER_DELETE))?;
     let is_known = matches!(facts.existence, Existence::Found(_)) || facts.namesake.is_some();
     if class != ErrorClass::AlreadyExists && !(is_known && error.existing.is_some() && is_about_the_resource(class)) {
         return None;

@@ -4,8 +4,8 @@ use metadata::view::Resource;
 use value::{PropertyPath, Urn};
 
 use super::{access_denied, class, mentions};
+use crate::aws::cloud_control::CloudError;
 use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::{CloudError, failure};
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
 use crate::model::requests::Failure;
@@ -52,8 +52,7 @@ pub(in crate::lifecycle) fn only_restores(resource: Resource, paths: &[PropertyP
         listed(resource, paths)
     );
 
-    let is_denial =
-        |class| class == ErrorClass::AccessDenied || access_denied::in_message(class, failure::aws_message(error));
+    let is_denial = |class| class == ErrorClass::AccessDenied || access_denied::in_message(class, error.aws_message());
     if !class(error).is_some_and(is_denial) {
         note +=
             "\n  If AWS never accepts them, list them in `ignoreChanges`, which also hides your later edits of them.";

@@ -12,22 +12,9 @@ pub const RETRY: &str = "run the command again";
 pub const RESUME: &str = "run the command again; the provider will resume the request";
 /// For a resource that may have changed. The engine may not have received the response that requests a refresh.
 pub const REFRESH_FIRST: &str = commands::REFRESH_FIRST;
-/// For a create that neither the state nor the journal has. The provider's own messages name the region.
-pub const CHECK_REQUESTS: &str = commands::CHECK_REQUESTS;
 
 /// Returns the next step for an interrupted RPC. `resumes` is whether the next run will resume a create.
 pub fn next_step(
-    method: &str,
-    urn: &str,
-    resumes: bool,
-    request_token: Option<&str>,
-    identifier: Option<&str>,
-) -> String {
-    next_step_with(&ProviderFlags::default(), method, urn, resumes, request_token, identifier)
-}
-
-/// [`next_step`] for a configured provider.
-pub(crate) fn next_step_with(
     provider: &ProviderFlags,
     method: &str,
     urn: &str,
@@ -58,13 +45,22 @@ mod tests {
     #[test]
     fn only_an_update_takes_the_stack_from_its_urn() {
         for (method, stack) in [("Update", "dev"), ("Delete", "<STACK>")] {
-            let step = next_step(method, "urn:pulumi:dev::p::aws-native:sqs:Queue::q", false, None, None);
+            let step = next_step(
+                &ProviderFlags::default(),
+                method,
+                "urn:pulumi:dev::p::aws-native:sqs:Queue::q",
+                false,
+                None,
+                None,
+            );
             assert!(step.starts_with(&format!("run `pulumi refresh --stack {stack}`, then retry")), "{step}");
         }
     }
 
     #[test]
     fn unjournaled_create_suggests_an_import() {
+        const CHECK_REQUESTS: &str =
+            "check the outcome with:\n    aws cloudcontrol list-resource-requests --region <REGION>";
         const QUEUE: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::q";
         const IF_THERE: &str = "\n  If the request succeeded and the state lacks the resource, import it:\n    ";
         for (urn, resumes, token, identifier, expected) in [
@@ -90,7 +86,7 @@ mod tests {
             ("no urn", false, None, None, format!("{CHECK_REQUESTS}{IF_THERE}pulumi import")),
         ] {
             assert_eq!(
-                next_step("Create", urn, resumes, token, identifier),
+                next_step(&ProviderFlags::default(), "Create", urn, resumes, token, identifier),
                 expected,
                 "{urn} {token:?} {identifier:?}"
             );

@@ -10,12 +10,12 @@
 use metadata::view::{Operation, Resource};
 use value::{Map, Urn, Value};
 
+use crate::aws::cloud_control::CloudError;
 use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::error::CloudErrorKind;
 use crate::aws::cloud_control::message_patterns::{DELETION_PROTECTED, NOT_EMPTY, contains_any};
 use crate::aws::cloud_control::status::code;
 use crate::aws::cloud_control::tracking::Existence;
-use crate::aws::cloud_control::{CloudError, failure};
 use crate::change::plan::Plan;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::hints::CHECK_NETWORK;
@@ -28,7 +28,7 @@ use crate::model::requests::{Code, Failure};
 mod access_denied;
 pub(super) mod beyond_update;
 pub(super) mod changed_lists;
-pub(crate) mod collision;
+pub mod collision;
 pub(crate) mod data;
 pub(super) mod drift;
 pub(super) mod failed_status;
@@ -88,12 +88,15 @@ fn general(resource: Resource, operation: Operation, pulumi: Pulumi<'_>, error: 
         Operation::Create | Operation::Update | Operation::Delete => pulumi.fill_in(REFRESH_FIRST),
     };
     match &error.kind {
+        CloudErrorKind::Service { .. } if !error.failed_hooks().is_empty() => {
+            Topic::SERVICE_ERROR.step("meet the rule of the hook above, or ask the hook's owner for an exception")
+        }
         CloudErrorKind::Service { code } => {
-            service_errors::advice(resource, operation, pulumi, ErrorClass::of(code), failure::aws_message(error))
+            service_errors::advice(resource, operation, pulumi, ErrorClass::of(code), error.aws_message())
         }
         CloudErrorKind::Credentials { next } => Topic::CREDENTIALS.step(next),
         CloudErrorKind::Unreachable => Topic::UNEXPECTED_RESPONSE.step(CHECK_NETWORK),
-        // `failed_delete` adds how to extend the timeout.
+        // `delete` adds how to extend the timeout.
         CloudErrorKind::TimedOut if operation == Operation::Delete => Topic::INTERRUPTED.step(retry),
         CloudErrorKind::TimedOut => Topic::INTERRUPTED.step(format!("{EXTEND_TIMEOUT}{retry}")),
         CloudErrorKind::Canceled => Topic::INTERRUPTED.step(retry),
@@ -103,19 +106,8 @@ fn general(resource: Resource, operation: Operation, pulumi: Pulumi<'_>, error: 
     }
 }
 
-/// Formats the error message of a failed Create, for a caller that has not read the resource.
-pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -> String {
-    failed_create(resource, urn, inputs, error, &collision::Facts::default())
-}
-
 /// Formats the error message of a Create that has left nothing in the state.
-pub(super) fn failed_create(
-    resource: Resource,
-    urn: &Urn,
-    inputs: &Map,
-    error: &CloudError,
-    facts: &collision::Facts,
-) -> String {
+pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError, facts: &collision::Facts) -> String {
     if let Some(advice) = collision::advice(resource, urn, error, facts) {
         return advised(error, &advice);
     }
@@ -181,7 +173,7 @@ fn is_about_the_resource(class: ErrorClass) -> bool {
 }
 
 /// Formats the error message of a Create whose resource is recorded in the state.
-pub fn partly_created(resource: Resource, urn: &Urn, _inputs: &Map, error: &CloudError) -> String {
+pub fn partly_created(resource: Resource, urn: &Urn, error: &CloudError) -> String {
     let advice = match &error.kind {
         CloudErrorKind::TimedOut => Topic::INTERRUPTED.step(format!("{EXTEND_TIMEOUT}{READ_FIRST}")),
         CloudErrorKind::Canceled | CloudErrorKind::MadeBefore => Topic::INTERRUPTED.step(READ_FIRST),
@@ -197,14 +189,14 @@ pub fn partly_created(resource: Resource, urn: &Urn, _inputs: &Map, error: &Clou
 }
 
 /// Formats the error message of a Create that succeeded but whose resource could not be read.
-pub(super) fn unread_create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -> String {
+pub(super) fn unread_create(resource: Resource, urn: &Urn, error: &CloudError) -> String {
     const STEP: &str = "run the command again.\n  \
          AWS created the resource but cannot read it. It is in the state, and the next run replaces it if it is \
          still not found.\n  \
          In that case, look for the old resource in AWS and delete it by hand.";
     match class(error) {
         Some(ErrorClass::NotFound) => advised(error, &Topic::UNREADABLE.step(STEP)),
-        _ => partly_created(resource, urn, inputs, error),
+        _ => partly_created(resource, urn, error),
     }
 }
 
@@ -228,13 +220,8 @@ fn wrong_id(resource: Resource, id: &str, error: &CloudError) -> Option<Advice> 
         .then(|| Topic::INVALID_ID.step(format!("use an ID in the format `{}`", id_format(resource))))
 }
 
-/// Formats the error message of a failed Update, for a caller without the inputs.
-pub fn update(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> String {
-    failed_update(Attempt { resource, urn, plan, order: Order::of_type(resource), write: None }, error)
-}
-
 /// Formats the error message of a failed Update.
-pub(super) fn failed_update(attempt: Attempt<'_>, error: &CloudError) -> String {
+pub(super) fn update(attempt: Attempt<'_>, error: &CloudError) -> String {
     let otherwise = || general(attempt.resource, Operation::Update, Pulumi::for_step(attempt.urn), error);
     advised(error, &attempt.advice(error).unwrap_or_else(otherwise))
 }
@@ -249,7 +236,9 @@ pub fn unsettled_update(resource: Resource, plan: &Plan, urn: &Urn, error: &Clou
         | CloudErrorKind::Unreachable
         | CloudErrorKind::Credentials { .. }
         | CloudErrorKind::NotStarted
-        | CloudErrorKind::Malformed => update(resource, plan, urn, error),
+        | CloudErrorKind::Malformed => {
+            update(Attempt { resource, urn, plan, order: Order::of_type(resource), write: None }, error)
+        }
     }
 }
 
@@ -273,34 +262,24 @@ pub fn cannot_be_patched(unpatchable: &[&str]) -> String {
     )
 }
 
-/// Formats the error message of a failed Delete, for a caller without a URN.
-pub fn delete(resource: Resource, id: &str, error: &CloudError) -> String {
-    failed_delete(resource, None, id, false, error)
-}
-
 /// Formats the error message of a failed Delete. Some handlers fail every delete, so each rejection names a way out.
 ///
 /// No edit of the program reaches an entry that `is_replaced`, and `pulumi state delete` finds its URN ambiguous.
-pub(super) fn failed_delete(
-    resource: Resource,
-    urn: Option<&Urn>,
-    id: &str,
-    is_replaced: bool,
-    error: &CloudError,
-) -> String {
+pub fn delete(resource: Resource, urn: &Urn, id: &str, is_replaced: bool, error: &CloudError) -> String {
     let pulumi = Pulumi::UNKNOWN_STACK;
     let mut cause =
         wrong_id(resource, id, error).unwrap_or_else(|| general(resource, Operation::Delete, pulumi, error));
     // The engine takes the timeout of a delete from the state.
     if let (CloudErrorKind::TimedOut, false, Some(step)) = (&error.kind, is_replaced, &mut cause.step) {
-        *step += &format!(".\n  A larger `customTimeouts` applies to a delete only after you {}", deploy_alone(urn));
+        *step +=
+            &format!(".\n  A larger `customTimeouts` applies to a delete only after you {}", deploy_alone(Some(urn)));
     }
     if class(error).is_none() || cause.topic == Topic::INTERRUPTED {
         return advised(error, &cause);
     }
 
     if cause.step.is_none()
-        && let Some((topic, step)) = safeguard(resource, failure::aws_message(error))
+        && let Some((topic, step)) = safeguard(resource, error.aws_message())
     {
         let mut step = step.to_owned();
         if is_replaced {
@@ -318,7 +297,7 @@ pub(super) fn failed_delete(
     if !is_replaced {
         way_out += &format!(
             "\n  To leave it in AWS, deploy the option `deletedWith` with `--target`, or run:\n    {}",
-            pulumi.state_delete(urn)
+            pulumi.state_delete(Some(urn))
         );
     }
     let advice = match cause.step {
@@ -442,5 +421,5 @@ fn printable_identifier(resource: Resource, inputs: &Map) -> Option<String> {
     parts.collect::<Option<Vec<_>>>().filter(|parts| !parts.is_empty()).map(|parts| parts.join("|"))
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests;

@@ -3,8 +3,8 @@
 use metadata::view::Resource;
 
 use super::{class, mentions};
+use crate::aws::cloud_control::UpdateFailure;
 use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::{UpdateFailure, failure};
 
 /// AWS's message, if the update has ended and the handler or the service rejected its values.
 pub(crate) fn message(failure: &UpdateFailure) -> Option<&str> {
@@ -12,7 +12,7 @@ pub(crate) fn message(failure: &UpdateFailure) -> Option<&str> {
         class(&failure.error)?,
         ErrorClass::InvalidRequest | ErrorClass::GeneralService | ErrorClass::Validation
     );
-    (is_rejection && !failure.unsettled).then(|| failure::aws_message(&failure.error))
+    (is_rejection && !failure.unsettled).then(|| failure.error.aws_message())
 }
 
 /// Whether the message names a property, as in "Cannot specify RecoveryPeriodInDays when disabling recovery".

@@ -19,11 +19,11 @@ use super::beyond_update::cannot_be_changed;
 use super::replacement::{self, Order};
 use super::service_errors::may_need_replacement;
 use super::{class, mentions, unpatchable_properties, unwritten};
+use crate::aws::cloud_control::CloudError;
 use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::message_patterns::{
     INVALID_MODEL, LISTS_UPDATABLE, NOT_UPDATABLE, contains_any, may_pass,
 };
-use crate::aws::cloud_control::{CloudError, failure};
 use crate::change::obstacles;
 use crate::change::plan::Plan;
 use crate::diagnostics::manual::{Advice, Topic};
@@ -56,7 +56,7 @@ impl<'a> Attempt<'a> {
     /// Returns `None` if the general advice applies.
     pub(super) fn advice(self, error: &CloudError) -> Option<Advice> {
         let Self { resource, urn, plan, order, .. } = self;
-        let (class, message) = (class(error)?, failure::aws_message(error));
+        let (class, message) = (class(error)?, error.aws_message());
         let is_not_updatable = class == ErrorClass::NotUpdatable;
         let or_replace = |first: String| {
             Some(Topic::REPLACEMENT.step(format!("{first}\n  {}", replacement::step(resource, urn, order))))
@@ -71,7 +71,7 @@ impl<'a> Attempt<'a> {
             ));
         }
 
-        if !is_not_updatable && !may_need_replacement(class, message) {
+        if !is_not_updatable && !may_need_replacement(class, error) {
             let read_only = self.invalid_read_only(error);
             if !read_only.is_empty() {
                 return or_replace(format!(

@@ -6,8 +6,8 @@
 use metadata::view::{Operation, Resource};
 
 use super::{access_denied, id_format, mentions};
+use crate::aws::cloud_control::CloudError;
 use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::failure::HOOKS;
 use crate::aws::cloud_control::message_patterns::{
     BLOCKED_AFTER_DELETE, INVALID_TOKEN, NOT_UPDATABLE, QUOTA_REACHED, TEMPORARY, THROTTLED, UNAVAILABLE, contains_any,
 };
@@ -24,9 +24,6 @@ pub(super) fn advice(
     message: &str,
 ) -> Advice {
     let cfn_type = resource.cfn_type();
-    if message.contains(HOOKS) {
-        return Topic::SERVICE_ERROR.step("meet the rule of the hook above, or ask the hook's owner for an exception");
-    }
     if access_denied::in_message(class, message) {
         return access_denied::advice(resource, operation, message);
     }
@@ -96,7 +93,8 @@ fn passing(message: &str) -> Advice {
 
 /// Whether a failed update may be the handler's rejection of a change that the schema allows. Handlers report that under
 /// generic codes and in any wording; under a specific code, only the message can show it.
-pub(super) fn may_need_replacement(class: ErrorClass, message: &str) -> bool {
+pub(super) fn may_need_replacement(class: ErrorClass, error: &CloudError) -> bool {
+    let (message, has_failed_hooks) = (error.aws_message(), !error.failed_hooks().is_empty());
     // A busy resource can be reported as one that "cannot" be updated.
     if contains_any(message, TEMPORARY) || contains_any(message, INVALID_TOKEN) {
         return false;
@@ -110,7 +108,7 @@ pub(super) fn may_need_replacement(class: ErrorClass, message: &str) -> bool {
             | ErrorClass::UnsupportedAction
             | ErrorClass::Other
     );
-    (is_generic && !access_denied::in_message(class, message) && !message.contains(HOOKS))
+    (is_generic && !access_denied::in_message(class, message) && !has_failed_hooks)
         || contains_any(message, NOT_UPDATABLE)
 }
 

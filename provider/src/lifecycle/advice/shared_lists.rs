@@ -75,7 +75,7 @@ pub(in crate::lifecycle) fn removed(
     let write = Write { old: olds, new: news, live: state.outputs() };
 
     let [up, restore] = ["up", "up --refresh"].map(|command| Pulumi::for_step(urn).plain(command));
-    let is_exclusive = resource_type.tags.has_exclusive_lists(resource_type.cfn_type());
+    let is_exclusive = resource_type.has_exclusive_lists();
     let remedy = match is_exclusive {
         true => format!(
             "remove {} from the provider setting `exclusiveLists` and run `{up}`. Then run `{restore}` to create the \

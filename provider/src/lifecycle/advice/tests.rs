@@ -3,6 +3,8 @@
 
 use super::collision::Facts;
 use super::*;
+use crate::aws::cloud_control::error::Report;
+use crate::aws::cloud_control::event::Hook;
 use crate::diagnostics::redact::Secrets;
 use crate::step::Namesake;
 
@@ -38,23 +40,22 @@ fn check(resource: Resource, error: &CloudError) {
     let (urn, inputs) = (urn(resource), Map::new());
     let plan = Plan { conditional: ["engine".to_owned()].into_iter().collect(), ..Plan::default() };
     let mut messages = vec![
-        partly_created(resource, &urn, &inputs, error),
-        unread_create(resource, &urn, &inputs, error),
+        partly_created(resource, &urn, error),
+        unread_create(resource, &urn, error),
         read(resource, ID, error),
         list(resource, error),
-        update(resource, &plan, &urn, error),
         unsettled_update(resource, &plan, &urn, error),
-        failed_delete(resource, Some(&urn), ID, false, error),
-        failed_delete(resource, Some(&urn), ID, true, error),
+        delete(resource, &urn, ID, false, error),
+        delete(resource, &urn, ID, true, error),
     ];
-    messages.extend(all_facts(&urn).iter().map(|facts| failed_create(resource, &urn, &inputs, error, facts)));
+    messages.extend(all_facts(&urn).iter().map(|facts| create(resource, &urn, &inputs, error, facts)));
     messages.extend(unfinished::collided_with_missing(error));
     let format = id_format(resource);
     let unpatchable = unpatchable_properties(resource).join(", ");
     if unpatchable.is_empty() {
         let orders = [Order::DeletesFirst, Order::MayCollide, Order::SameName, Order::HoldsData, Order::CreatesFirst];
         messages.extend(
-            orders.map(|order| failed_update(Attempt { resource, urn: &urn, plan: &plan, order, write: None }, error)),
+            orders.map(|order| update(Attempt { resource, urn: &urn, plan: &plan, order, write: None }, error)),
         );
     }
     for message in &messages {
@@ -87,7 +88,6 @@ fn advice_is_short_for_every_code_and_message() {
         "Model validation failed (#/Arn: x)",
         "Value at 'desiredState' failed to satisfy constraint",
         "Value at 'identifier' failed to satisfy constraint",
-        "no. Hook failures: x",
     ];
     let kinds = [
         CloudErrorKind::Unreachable,
@@ -103,6 +103,8 @@ fn advice_is_short_for_every_code_and_message() {
         for message in messages {
             check(bucket, &CloudError { existing: Some(ID.into()), ..error(code, message) });
         }
+        let report = Some(Box::new(Report { message: "no".to_owned(), failed_hooks: vec![Hook::default()] }));
+        check(bucket, &CloudError { report, ..error(code, "no") });
     }
     for (kind, kept) in kinds.iter().flat_map(|kind| [(kind, true), (kind, false)]) {
         check(bucket, &CloudError { kept, ..CloudError::new(kind.clone(), "m") });
@@ -131,7 +133,7 @@ fn advice_is_short_for_a_change_that_no_update_can_make() {
     let (urn, path) = (urn(database), "engineLifecycleSupport");
     let mut plan = Plan::default();
     plan.detailed.insert(path.to_owned(), crate::model::requests::ChangeKind::Update);
-    let message = update(database, &plan, &urn, &error("NotUpdatable", ""));
+    let message = unsettled_update(database, &plan, &urn, &error("NotUpdatable", ""));
     assert!(message.contains("`ignoreChanges`"), "{message}");
     assert!(message.len() - urn.as_str().len() - database.cfn_type().len() - path.len() <= MAX_LENGTH, "{message}");
 }
@@ -141,7 +143,7 @@ fn change_that_the_service_never_makes_gets_the_advice_of_its_row() {
     let group = generated::resource("aws-native:logs:LogGroup").unwrap();
     let mut plan = Plan::default();
     plan.detailed.insert("logGroupClass".to_owned(), crate::model::requests::ChangeKind::Update);
-    let message = update(group, &plan, &urn(group), &error("NotUpdatable", ""));
+    let message = unsettled_update(group, &plan, &urn(group), &error("NotUpdatable", ""));
     assert!(message.contains("declare a new log group") && !message.contains("--replace"), "{message}");
 }
 
@@ -149,7 +151,7 @@ fn change_that_the_service_never_makes_gets_the_advice_of_its_row() {
 fn no_type_that_holds_data_is_advised_a_forced_replacement_after_a_refused_update() {
     let plan = Plan { conditional: ["engine".to_owned()].into_iter().collect(), ..Plan::default() };
     for resource in generated::resources() {
-        let message = update(resource, &plan, &urn(resource), &error("NotUpdatable", "m"));
+        let message = unsettled_update(resource, &plan, &urn(resource), &error("NotUpdatable", "m"));
         let is_forced = message.contains("--replace") || message.contains("replaceOnChanges");
         let holds_data = existence::is_stateful(resource.cfn_type());
         assert_eq!((is_forced, message.contains("declare a second resource")), (!holds_data, holds_data), "{message}");
@@ -160,7 +162,7 @@ fn no_type_that_holds_data_is_advised_a_forced_replacement_after_a_refused_updat
 fn delete_that_timed_out_advises_deploying_only_its_resource() {
     let bucket = generated::resource("aws-native:s3:Bucket").unwrap();
     let timed_out = CloudError::new(CloudErrorKind::TimedOut, "m");
-    let message = |urn: &Urn, is_replaced| failed_delete(bucket, Some(urn), ID, is_replaced, &timed_out);
+    let message = |urn: &Urn, is_replaced| delete(bucket, urn, ID, is_replaced, &timed_out);
     let (plain, pattern) = (urn(bucket), Urn::new("dev", "test", None, bucket.token(), "*").unwrap());
     assert!(message(&plain, false).contains(&format!("\n    pulumi up --target '{plain}' --stack <STACK>\n")));
     // No edit of the program reaches a replaced resource.
@@ -176,7 +178,7 @@ fn import_is_advised_only_for_a_resource_that_is_known_to_exist() {
     for (code, class) in ErrorClass::known() {
         let error = CloudError { existing: Some(ID.into()), ..error(code, "m") };
         for facts in all_facts(&urn) {
-            let message = failed_create(bucket, &urn, &Map::new(), &error, &facts);
+            let message = create(bucket, &urn, &Map::new(), &error, &facts);
             let expected = matches!(facts.existence, Existence::Found(_)) && is_about_the_resource(class);
             let needs_proof = message.contains("If the request succeeded, import");
             assert_eq!(message.contains("import") && !needs_proof, expected, "{code}: {message}");
@@ -189,7 +191,7 @@ fn type_without_a_name_is_not_advised_another_name() {
     let advice = |token: &str, replaces: Option<&str>| {
         let resource = generated::resource(token).unwrap();
         let facts = Facts { replaces: replaces.map(str::to_owned), ..Facts::default() };
-        failed_create(resource, &urn(resource), &Map::new(), &error("AlreadyExists", "m"), &facts)
+        create(resource, &urn(resource), &Map::new(), &error("AlreadyExists", "m"), &facts)
     };
 
     for token in ["aws-native:securityhub:Standard", "aws-native:ec2:VpcGatewayAttachment"] {

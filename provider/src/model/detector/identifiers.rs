@@ -26,7 +26,7 @@ pub fn is_in_identifier(resource: Resource, identifier: &str, live: &Map) -> boo
     })
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use serde_json::json;
 

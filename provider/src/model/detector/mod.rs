@@ -206,5 +206,5 @@ fn is_free_form(ty: Type) -> bool {
     }
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests;

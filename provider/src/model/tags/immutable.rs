@@ -25,7 +25,7 @@ pub(crate) struct Withheld {
 
 /// The keys of the default tags in `inputs`. `None` if none are configured, or the tags are updatable or unknown.
 pub(crate) fn default_keys(resource_type: ResourceType, inputs: &Map) -> Option<BTreeSet<String>> {
-    let defaults = resource_type.tags.defaults();
+    let defaults = &resource_type.settings.default_tags;
     let property = property(resource_type).filter(|_| !defaults.is_empty())?;
     let tags = Tag::all(inputs.get(property))?;
     Some(tags.iter().filter_map(|tag| tag.default_key(defaults)).map(str::to_owned).collect())
@@ -41,7 +41,7 @@ pub(crate) fn withhold(
     created_with: Option<&BTreeSet<String>>,
     news: &Map,
 ) -> Option<Withheld> {
-    let defaults = resource_type.tags.defaults();
+    let defaults = &resource_type.settings.default_tags;
     if defaults.is_empty() && created_with.is_none() {
         return None;
     }
@@ -82,7 +82,7 @@ pub(crate) fn withhold(
     if keys.is_empty() {
         return None;
     }
-    keys.retain(|key| !resource_type.tags.hides(key));
+    keys.retain(|key| !resource_type.settings.ignore_tags.hides(key));
 
     let mut news = news.clone();
     if effective.is_empty() && old.is_none() {

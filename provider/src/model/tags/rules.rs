@@ -2,55 +2,19 @@
 
 use value::Value;
 
-use super::{DefaultTags, key, names};
+use super::{key, names};
 
-/// The tags to ignore, which are `aws:` tags and those matched by `ignoreTags`, and the default tags.
-#[derive(Debug, Clone, Default, PartialEq)]
+/// The tags to ignore: `aws:` tags and those matched by `ignoreTags`.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct TagRules {
     keys: Vec<String>,
     prefixes: Vec<String>,
-    defaults: DefaultTags,
-    /// `exclusiveLists`. It travels here because the released `ResourceType` and `Settings` cannot gain a field.
-    exclusive_lists: Vec<&'static str>,
 }
 
-// Default tags are strings, so equality is total.
-impl Eq for TagRules {}
-
 impl TagRules {
-    /// Ignores only `aws:` tags.
-    pub const AWS: &'static Self =
-        &Self { keys: Vec::new(), prefixes: Vec::new(), defaults: DefaultTags::new(), exclusive_lists: Vec::new() };
-
-    /// Also ignores the given keys and key prefixes.
-    pub fn new(keys: Vec<String>, prefixes: Vec<String>) -> Self {
-        Self { keys, prefixes, ..Self::default() }
-    }
-
-    /// Adds the default tags, so that Diff and Update can distinguish them from the program's.
-    pub(crate) fn with_defaults(&self, defaults: &DefaultTags) -> Self {
-        Self { defaults: defaults.clone(), ..self.clone() }
-    }
-
-    pub(crate) fn with_exclusive_lists(self, exclusive_lists: Vec<&'static str>) -> Self {
-        Self { exclusive_lists, ..self }
-    }
-
-    /// Whether the foreign entries of this type's shared lists are drift.
-    pub(crate) fn has_exclusive_lists(&self, cfn_type: &str) -> bool {
-        self.exclusive_lists.contains(&cfn_type)
-    }
-
-    pub(crate) fn defaults(&self) -> &DefaultTags {
-        &self.defaults
-    }
-
-    /// Returns a `'static` copy. The default rules are not allocated.
-    pub fn leaked(&self) -> &'static Self {
-        match self == Self::AWS {
-            true => Self::AWS,
-            false => Box::leak(Box::new(self.clone())),
-        }
+    /// Ignores the given keys and key prefixes, besides `aws:` tags.
+    pub const fn new(keys: Vec<String>, prefixes: Vec<String>) -> Self {
+        Self { keys, prefixes }
     }
 
     /// Whether a tag with this key is ignored.
@@ -108,6 +72,7 @@ mod tests {
                 assert_eq!(rules.hides_tag(&tag), hidden, "{name} {key}");
             }
         }
-        assert!(!TagRules::AWS.hides("owner") && TagRules::AWS.hides("aws:x") && !TagRules::AWS.ignores("aws:x"));
+        let default = TagRules::default();
+        assert!(!default.hides("owner") && default.hides("aws:x") && !default.ignores("aws:x"));
     }
 }

@@ -93,7 +93,7 @@ impl Call<'_> {
 
     async fn is_taken_over(&self, state: &State, Physical { id, .. }: &Physical) -> bool {
         let key = Key::new(self.urn.as_str(), self.clients.region, id);
-        let is_taken_over = self.clients.journal.claims.outranking(&key, &super::mark(state)).is_some();
+        let is_taken_over = self.clients.records.claims.outranking(&key, &super::mark(state)).is_some();
         if is_taken_over {
             self.warn(format!("{id} was not deleted: the resource that replaces it has the same identifier")).await;
         }

@@ -35,8 +35,8 @@ use value::{Map, Value};
 
 use super::inputs::{changes, field, recorded};
 use crate::aws::cloud_control::AwsCloud;
-use crate::aws::journal::Journal;
 use crate::aws::journal::claims::Instance;
+use crate::aws::records::RunRecords;
 use crate::aws::services::Services;
 use crate::model::requests::{
     CheckRequest, CheckResult, Code, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest, ReadResult,
@@ -64,7 +64,7 @@ pub(crate) struct CustomResource<'a> {
     pub cancellation: &'a CancellationToken,
     /// Canceled when the process is ending, after which the engine may not receive a result.
     pub shutdown: &'a CancellationToken,
-    pub journal: &'a Journal,
+    pub records: &'a RunRecords,
     pub region: &'a str,
 }
 

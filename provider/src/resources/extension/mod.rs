@@ -16,7 +16,7 @@ use value::{Map, Unknown, Value};
 
 use super::inputs::{self, changes, field, is_unknown};
 use crate::aws::cloud_control::AwsCloud;
-use crate::aws::journal::Journal;
+use crate::aws::records::RunRecords;
 use crate::aws::services::Services;
 use crate::inputs::validate::Schema;
 use crate::lifecycle::{
@@ -25,7 +25,6 @@ use crate::lifecycle::{
 };
 use crate::model::nulls;
 use crate::model::resource_type::ResourceType;
-use crate::model::tags::TagRules;
 
 use definition::Definition;
 use state::{dropped_properties, flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
@@ -47,7 +46,7 @@ const SETTINGS: [&str; 5] = ["autoNaming", "createOnly", "tagsProperty", "tagsSt
 /// The lifecycle of `ExtensionResource`.
 #[derive(Clone, Copy)]
 pub(crate) struct Extension {
-    pub tags: &'static TagRules,
+    pub settings: &'static Settings,
     pub embedded_schema: fn(&str) -> Option<String>,
     /// Finds the package's own resource for a CloudFormation type.
     pub built_in: fn(&str) -> Option<Resource>,
@@ -60,7 +59,7 @@ impl Extension {
         self,
         request: &mut CheckRequest,
         settings: &Settings,
-        journal: Option<&Journal>,
+        records: Option<&RunRecords>,
     ) -> Result<CheckResult, Failure> {
         let inputs = std::mem::take(&mut request.news);
         let is_incomplete = is_unknown(&inputs, PROPERTIES)
@@ -81,7 +80,7 @@ impl Extension {
         // The Go provider never sent its generated names, so AWS named those resources. They keep their names.
         definition.auto_name.take_if(|name| !request.olds.is_empty() && !olds.contains_key(&name.property));
 
-        let lifecycle = self.lifecycle(definition.untyped_metadata(&news)?, journal);
+        let lifecycle = self.lifecycle(definition.untyped_metadata(&news)?, records);
         let flat = CheckRequest {
             urn: request.urn.clone(),
             olds,
@@ -93,12 +92,12 @@ impl Extension {
         Ok(CheckResult { inputs: nest_inputs(&inputs, checked.inputs), ..checked })
     }
 
-    pub(crate) fn diff(self, request: &DiffRequest, journal: Option<&Journal>) -> Result<DiffResult, Failure> {
+    pub(crate) fn diff(self, request: &DiffRequest, records: Option<&RunRecords>) -> Result<DiffResult, Failure> {
         let (olds, news) = (inputs::recorded(&request.olds, request.old_inputs.as_ref())?, &request.news);
         let type_changed = !changes(&[TYPE], olds, news).is_empty();
         let mut diff = match type_changed || is_unknown(news, PROPERTIES) {
             true => DiffResult { detailed: changes(&[PROPERTIES], olds, news), ..DiffResult::default() },
-            false => self.diff_properties(request, olds, journal)?,
+            false => self.diff_properties(request, olds, records)?,
         };
         if type_changed {
             diff.detailed.insert(TYPE.to_owned(), ChangeKind::UpdateReplace);
@@ -114,7 +113,7 @@ impl Extension {
         self,
         request: &DiffRequest,
         old_inputs: &Map,
-        journal: Option<&Journal>,
+        records: Option<&RunRecords>,
     ) -> Result<DiffResult, Failure> {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
         let (mut definition, olds) = (Definition::parse(&request.news)?, flatten_state(&request.olds));
@@ -122,7 +121,7 @@ impl Extension {
             definition.create_only.extend(identifier::changed_parts(built_in, [&old_properties, &olds], &news));
         }
 
-        let lifecycle = self.lifecycle(definition.metadata(&[&old_properties, &news])?, journal);
+        let lifecycle = self.lifecycle(definition.metadata(&[&old_properties, &news])?, records);
         let flat = DiffRequest {
             id: request.id.clone(),
             urn: request.urn.clone(),
@@ -154,7 +153,7 @@ impl Extension {
     pub(crate) async fn create(
         self,
         request: CreateRequest,
-        journal: &Journal,
+        records: &RunRecords,
         cloud: &AwsCloud,
     ) -> Result<CreateResult, Failure> {
         if request.preview {
@@ -162,7 +161,7 @@ impl Extension {
         }
         let inputs = request.properties;
         let properties = flatten_inputs(&inputs);
-        let lifecycle = self.lifecycle(Definition::parse(&inputs)?.metadata(&[&properties])?, Some(journal));
+        let lifecycle = self.lifecycle(Definition::parse(&inputs)?.metadata(&[&properties])?, Some(records));
         match lifecycle.create(CreateRequest { properties, ..request }, cloud).await {
             Ok(created) => Ok(CreateResult { id: created.id, properties: nest_state(&inputs, created.properties) }),
             Err(failure) => Err(nest_failure(&inputs, failure)),
@@ -172,7 +171,7 @@ impl Extension {
     pub(crate) async fn read(
         self,
         request: ReadRequest,
-        journal: &Journal,
+        records: &RunRecords,
         cloud: &AwsCloud,
         services: &Services,
     ) -> Result<ReadResult, Failure> {
@@ -184,7 +183,7 @@ impl Extension {
         let settings = latest(request.inputs.as_ref(), inputs);
         let flat =
             ReadRequest { properties: Some(flatten_state(&state)), inputs: Some(flatten_inputs(settings)), ..request };
-        self.read_as(resource, settings, flat, None, Some(journal), cloud).await
+        self.read_as(resource, settings, flat, None, Some(records), cloud).await
     }
 
     async fn read_as(
@@ -193,11 +192,12 @@ impl Extension {
         inputs: &Map,
         request: ReadRequest,
         schema: Option<Arc<Schema>>,
-        journal: Option<&Journal>,
+        records: Option<&RunRecords>,
         cloud: &AwsCloud,
     ) -> Result<ReadResult, Failure> {
-        let found =
-            Lifecycle::new(ResourceType { resource, tags: self.tags }, &schema, journal).read(request, cloud).await;
+        let found = Lifecycle::new(ResourceType { resource, settings: self.settings }, &schema, records)
+            .read(request, cloud)
+            .await;
         Ok(found.map_err(|failure| nest_failure(inputs, failure))?.map(|found| ReadFound {
             id: found.id,
             properties: nest_state(inputs, found.properties),
@@ -208,7 +208,7 @@ impl Extension {
     pub(crate) async fn update(
         self,
         request: UpdateRequest,
-        journal: &Journal,
+        records: &RunRecords,
         cloud: &AwsCloud,
     ) -> Result<Map, Failure> {
         if request.preview {
@@ -233,7 +233,7 @@ impl Extension {
             ..request
         };
 
-        match self.lifecycle(resource, Some(journal)).update(flat, cloud).await {
+        match self.lifecycle(resource, Some(records)).update(flat, cloud).await {
             Ok(state) => Ok(nest_state(&request.news, state)),
             Err(failure) => Err(nest_failure(old_inputs, failure)),
         }
@@ -250,6 +250,7 @@ impl Extension {
         self.lifecycle(definition.untyped_metadata(&Map::new())?, None)
             .delete(request, &flatten_state(state), cloud)
             .await
+            .map_err(|failed| failed.failure)
     }
 
     /// The CloudFormation type of a stored resource.
@@ -258,8 +259,8 @@ impl Extension {
     }
 
     /// The program defines the type, so the embedded schema of the same name does not apply.
-    fn lifecycle(self, resource: Resource, journal: Option<&Journal>) -> Lifecycle<'_> {
-        Lifecycle::new(ResourceType { resource, tags: self.tags }, &None::<Arc<Schema>>, journal)
+    fn lifecycle(self, resource: Resource, records: Option<&RunRecords>) -> Lifecycle<'_> {
+        Lifecycle::new(ResourceType { resource, settings: self.settings }, &None::<Arc<Schema>>, records)
     }
 }
 

@@ -66,7 +66,7 @@ impl Resource {
         changed.retain(|key| !replaces.contains(key));
         if !replaces.is_empty() {
             // The engine creates first. If that returns the same id, its Delete must not remove the only resource.
-            self.provider().await?.configured()?.journal.claims.expect_create(self.metadata.token(), &change.id);
+            self.provider().await?.configured()?.records.claims.expect_create(self.metadata.token(), &change.id);
         }
         Ok((replaces, changed))
     }

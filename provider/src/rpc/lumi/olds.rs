@@ -87,7 +87,7 @@ fn as_stored(value: &Value) -> Option<Value> {
     }
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use serde_json::json;
 

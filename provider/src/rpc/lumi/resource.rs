@@ -68,7 +68,7 @@ impl Resource {
                 let id = response.into_inner().id;
                 let configured = self.provider.configured()?;
                 let key = Key::new(self.metadata.cfn_type(), &configured.session.region, &id);
-                configured.journal.claims.created(self.metadata.token(), &id, [key]);
+                configured.records.claims.created(self.metadata.token(), &id, [key]);
                 return Ok(id);
             }
             Err(error) => error,
@@ -123,7 +123,7 @@ impl Resource {
     pub(super) async fn delete(&self, id: String) -> Result<(), Status> {
         let request = pb::DeleteRequest { id: id.clone(), urn: self.urn.clone(), ..Default::default() };
         self.provider().await?.delete(Request::new(request)).await?;
-        self.provider.configured()?.journal.claims.forget(self.metadata.token(), &id);
+        self.provider.configured()?.records.claims.forget(self.metadata.token(), &id);
         Ok(())
     }
 

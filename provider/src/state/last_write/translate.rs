@@ -12,7 +12,7 @@ use crate::compare::pairing::{By, Pairs};
 use crate::compare::{is_equivalent, satisfies};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
-use crate::state::element_matching::owned;
+use crate::state::owned;
 use crate::state::secrets::secret_if;
 
 impl LastWrite {

@@ -114,7 +114,7 @@ impl Ownership {
     /// separate resource is removed too, and again each time that Pulumi has created it anew.
     pub(crate) fn refreshed(&self, resource_type: ResourceType, inputs: &mut Map, live: &Map) -> Self {
         let mut record = self.clone();
-        let is_exclusive = resource_type.tags.has_exclusive_lists(resource_type.cfn_type());
+        let is_exclusive = resource_type.has_exclusive_lists();
         for list in shared_lists::of(resource_type.cfn_type()) {
             let has_foreign = is_exclusive && list.is_set(inputs) && self.add_foreign(list, inputs, live, |_| true);
             let now = if self.has_suspects(list) { self.compare(list, inputs, live) } else { None };

@@ -6,7 +6,7 @@ use value::{Map, PropertyPath};
 
 use super::{Creation, Origin, StoredState};
 use crate::model::tags;
-use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
+use crate::state::confirmable::{add_missing, confirmable};
 use crate::state::last_write::LastWrite;
 use crate::state::origins::Origins;
 use crate::state::outline::Outline;
@@ -181,7 +181,7 @@ impl StoredState {
             }
             _ if !self.object().marks().updatable() => none,
             Creation::Unread => expected::after_create(inputs, live, self.object()),
-            Creation::Open | Creation::Failed => InterruptedUpdate::of(&none, inputs, self.object()).sent,
+            Creation::Open | Creation::Failed => confirmable(inputs, self.object()),
         }
     }
 

@@ -2,7 +2,6 @@
 
 use crate::support::models;
 use crate::support::random;
-#[cfg(feature = "embedded")]
 use crate::support::samples;
 
 mod all_features;
@@ -10,7 +9,6 @@ mod driver;
 mod holds;
 mod lists;
 mod random_tags;
-#[cfg(feature = "embedded")]
 mod similar_edits;
 mod slow;
 mod transformed_keys;

@@ -192,12 +192,14 @@ fn owned((key, value): (&String, &Value)) -> (String, Value) {
 fn check_is_idempotent_with_default_and_ignored_tags() {
     let defaults =
         BTreeMap::from([("env", "dev"), ("owner", "us"), ("zone", "")].map(|(key, value)| (key.into(), value.into())));
-    let rules: &'static TagRules = TagRules::new(vec!["owner".into()], vec!["cost:".into()]).leaked();
+    let ignore_tags = TagRules::new(vec!["owner".into()], vec!["cost:".into()]);
+    let ignoring = &*Box::leak(Box::new(Settings { ignore_tags, ..Settings::default() }));
+    let rules = &ignoring.ignore_tags;
     let settings = Settings { default_tags: defaults, ignore_tags: rules.clone(), ..Settings::default() };
 
     let mut met: BTreeMap<&str, usize> = BTreeMap::new();
     for ((style, takes), seed) in STYLES.into_iter().flat_map(|style| (0..VALUES).map(move |seed| (style, seed))) {
-        let subject = ResourceType { resource: tagged(style), tags: rules };
+        let subject = ResourceType { resource: tagged(style), settings: ignoring };
         let run_check = |news: Map| -> Result<CheckResult, Failure> {
             let urn = Urn::new("dev", "test", None, "aws-native:test:Thing", "thing").unwrap();
             check(

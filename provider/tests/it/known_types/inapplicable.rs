@@ -26,7 +26,7 @@ async fn create_warns_about_another_port_unless_aws_returns_none() {
             let cloud = FakeCloud::default();
             cloud.with(|script| script.dictated = Some(live(protocol, read)));
             let (urn, properties) = (urn("thing"), props(program(protocol, written)));
-            let request = CreateRequest { urn, properties, timeout: None, reads_first: false, preview: false };
+            let request = CreateRequest { urn, properties, timeout: None, preview: false };
             create(resource(token), request, &cloud).await.unwrap();
 
             let warnings = cloud.with(|script| script.warnings.concat());

@@ -1,6 +1,7 @@
 //! The next step for messages whose code would suggest another one.
 
 use provider::lifecycle::advice;
+use provider::lifecycle::advice::collision::Facts;
 use value::Map;
 
 use super::resource;
@@ -9,7 +10,7 @@ use crate::support::values::urn;
 
 fn next_step(token: &str, code: &str, message: &str) -> String {
     let error = service_error(code, &format!("operation CREATE failed with {code:?}: {message}"));
-    let text = advice::create(resource(token), &urn("thing"), &Map::new(), &error);
+    let text = advice::create(resource(token), &urn("thing"), &Map::new(), &error, &Facts::default());
     text.split_once("next step: ").map(|(_, step)| step.to_owned()).unwrap_or_default()
 }
 

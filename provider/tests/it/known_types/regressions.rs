@@ -162,7 +162,8 @@ fn rejections_that_no_input_can_fix_suggest_a_replacement() {
         let kind = CloudErrorKind::Service { code: "ValidationException".to_owned() };
         let error = CloudError::new(kind, format!("Model validation failed ({violation})"));
         let urn = crate::known_types::values::urn("thing");
-        let message = provider::lifecycle::advice::update(resource("pipes:Pipe"), &Default::default(), &urn, &error);
+        let message =
+            provider::lifecycle::advice::unsettled_update(resource("pipes:Pipe"), &Default::default(), &urn, &error);
         assert_eq!(message.contains("--replace"), expected, "{message}");
     }
 }

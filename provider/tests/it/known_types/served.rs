@@ -7,7 +7,8 @@ use protocol::codec::{DecodeOptions, EncodeOptions, decode, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Knowledge, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
@@ -65,10 +66,13 @@ impl Served {
         })
         .await;
 
-        let catalog = Catalog { resource: generated::resource, package_schema: b"" };
-        let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
-            .with_knowledge(Knowledge { schema: embedded_schema, ..Knowledge::NONE })
-            .with_cfn_type_index(generated::resource_by_cfn);
+        let catalog = Catalog {
+            resource: generated::resource,
+            schema: embedded_schema,
+            resource_by_cfn_type: generated::resource_by_cfn,
+            ..Catalog::EMPTY
+        };
+        let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
 
         let mut args = json!({
             "region": "us-east-1", "accessKey": "AK", "secretKey": "SK", "skipCredentialsValidation": "true",

@@ -14,7 +14,7 @@ use crate::lifecycle::values::{props, state, urn};
 use crate::support::lifecycle::{create, delete, read};
 
 fn request(inputs: Json) -> CreateRequest {
-    CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, reads_first: false, preview: false }
+    CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, preview: false }
 }
 
 #[tokio::test]

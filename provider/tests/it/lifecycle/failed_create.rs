@@ -11,8 +11,8 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::values::{props, urn};
 use crate::support::lifecycle::{self, create};
 
-fn creation(inputs: Json, reads_first: bool) -> CreateRequest {
-    CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, reads_first, preview: false }
+fn creation(inputs: Json) -> CreateRequest {
+    CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, preview: false }
 }
 
 /// A bucket whose create may fail after setting only the name.
@@ -64,7 +64,7 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
                 script.create_failure = Some(failure);
             });
 
-            let failed = create(bucket(), creation(wanted(), reads_first), &cloud).await;
+            let failed = create(bucket(), creation(wanted()), &cloud).await;
             let (mut olds, mut old_inputs) = match failed {
                 Err(Failure::InitFailed { properties, inputs, message, .. }) => {
                     assert!(message.contains("AWS does not return class, which an update cannot set"), "{message}");
@@ -106,7 +106,6 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
                 old_inputs: Some(old_inputs),
                 ignore_changes: Vec::new(),
                 timeout: None,
-                reads_first,
                 preview: false,
             };
             lifecycle::update(bucket(), update, &cloud).await.unwrap();

@@ -16,10 +16,13 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::values::{props, state, urn};
 use crate::support::lifecycle::{check, diff, patch};
 
-static RULES: LazyLock<TagRules> = LazyLock::new(|| TagRules::new(paths(&["owner"]), paths(&["cost:"])));
+static SETTINGS: LazyLock<Settings> = LazyLock::new(|| Settings {
+    ignore_tags: TagRules::new(paths(&["owner"]), paths(&["cost:"])),
+    ..Settings::default()
+});
 
 fn ignoring(resource: Resource) -> ResourceType {
-    ResourceType { resource, tags: &RULES }
+    ResourceType { resource, settings: &SETTINGS }
 }
 
 fn lists() -> ResourceType {

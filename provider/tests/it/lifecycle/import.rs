@@ -66,7 +66,6 @@ async fn write_only_inputs_are_reported_and_recorded_later() {
         old_inputs: Some(found.inputs),
         ignore_changes: Vec::new(),
         timeout: None,
-        reads_first: false,
         preview: false,
     };
     let outputs = update(rule, request, &cloud).await.unwrap();

@@ -5,10 +5,13 @@ use metadata::model::Type::{Integer, String as Text};
 use metadata::view::Resource;
 use provider::aws::cloud_control::api::Mutation;
 use provider::aws::cloud_control::classify::ErrorClass;
+use provider::aws::cloud_control::event::{Event, Hook, Status};
+use provider::aws::cloud_control::failure::{Context, Location};
 use provider::aws::cloud_control::retry::{self, Retry};
 use provider::aws::cloud_control::{CloudError, CloudErrorKind, CreateFailure};
 use provider::change::plan::Plan;
 use provider::lifecycle::advice;
+use provider::lifecycle::advice::collision::Facts;
 use provider::lifecycle::{Code, CreateRequest, Failure};
 use serde_json::{Value as Json, json};
 
@@ -65,7 +68,7 @@ fn creates() {
         (lost(), json!({ "name": { "$secret": "a" }, "n": 7 }), unknown),
         (CloudError::new(CloudErrorKind::NotStarted, "m"), named(), "run the command again".to_owned()),
     ] {
-        let text = advice::create(thing(), &urn("thing"), &props(inputs), &error);
+        let text = advice::create(thing(), &urn("thing"), &props(inputs), &error, &Facts::default());
         assert_eq!(next_step(&text), Some(expected), "{error:?}");
     }
 }
@@ -88,8 +91,8 @@ fn permissions_are_advised_only_for_a_reported_denial() {
         ("Handler returned status FAILED: no (HandlerErrorCode: AccessDenied, RequestToken: t)".to_owned(), "none"),
     ] {
         for code in ["AccessDenied", "GeneralServiceException"] {
-            let error = service_error(code, &format!("operation CREATE failed with {code:?}: {message}"));
-            let next = next_step(&advice::create(thing(), &urn("thing"), &props(json!({})), &error));
+            let error = failed(code, &message, Vec::new());
+            let next = next_step(&advice::create(thing(), &urn("thing"), &props(json!({})), &error, &Facts::default()));
             assert!(next.as_deref().unwrap_or("none").starts_with(expected), "{message}: {next:?}");
         }
     }
@@ -108,10 +111,11 @@ fn interrupted_creates() {
     for (kind, before) in [(CloudErrorKind::TimedOut, longer), (CloudErrorKind::Canceled, "")] {
         let inputs = props(json!({ "name": "a", "n": 7 }));
         let error = |kept| CloudError { kept, ..CloudError::new(kind.clone(), "m") };
-        let create = |kept| next_step(&advice::create(thing(), &urn("thing"), &inputs, &error(kept)));
+        let create =
+            |kept| next_step(&advice::create(thing(), &urn("thing"), &inputs, &error(kept), &Facts::default()));
         assert_eq!(create(true), Some(format!("{before}{resume}")));
         assert_eq!(create(false), Some(format!("{before}{look}")));
-        let partly = advice::partly_created(thing(), &urn("thing"), &inputs, &error(false));
+        let partly = advice::partly_created(thing(), &urn("thing"), &error(false));
         assert_eq!(next_step(&partly), Some(format!("{before}{read_first}")));
     }
     // The error and the shutdown warning must agree, because only one may arrive.
@@ -119,10 +123,16 @@ fn interrupted_creates() {
         let error = CloudError::new(CloudErrorKind::Canceled, "m");
         let text = match operation {
             "Update" => advice::unsettled_update(thing(), &Plan::default(), &urn("thing"), &error),
-            _ => advice::delete(thing(), "a|7", &error),
+            _ => advice::delete(thing(), &urn("thing"), "a|7", false, &error),
         };
-        let shutdown_advice =
-            advice::interrupted::next_step(operation, urn("thing").as_str(), false, Some("r-1"), Some("a|7"));
+        let shutdown_advice = advice::interrupted::next_step(
+            &Default::default(),
+            operation,
+            urn("thing").as_str(),
+            false,
+            Some("r-1"),
+            Some("a|7"),
+        );
         assert_eq!(next_step(&text), Some(shutdown_advice), "{operation}");
     }
 }
@@ -131,7 +141,7 @@ fn interrupted_creates() {
 fn other_operations() {
     let service = |code: &str| service_error(code, "m");
     let read = |id: &str, code: &str| advice::read(thing(), id, &service(code));
-    let delete = |error: &CloudError| advice::delete(thing(), "a", error);
+    let delete = |error: &CloudError| advice::delete(thing(), &urn("thing"), "a", false, error);
     let kind = |kind| CloudError::new(kind, "m");
 
     for (text, expected) in [
@@ -164,7 +174,12 @@ fn other_operations() {
             Some("the outcome of the request is unknown; run `pulumi refresh --stack <STACK>`, then retry"),
         ),
         (
-            advice::update(types::role(), &Plan::default(), &urn("thing"), &service("ClientTokenConflictException")),
+            advice::unsettled_update(
+                types::role(),
+                &Plan::default(),
+                &urn("thing"),
+                &service("ClientTokenConflictException"),
+            ),
             Some("the outcome of the request is unknown; run `pulumi refresh --stack dev`, then retry"),
         ),
         (
@@ -183,8 +198,8 @@ fn other_operations() {
             Some(
                 "run `pulumi refresh --stack <STACK>`, then retry; the provider will wait for the request if it is \
                  still running.\n  \
-                 A larger `customTimeouts` applies to a delete only after you deploy it. A plain `pulumi up` also \
-                 creates again whatever a destroy has deleted.",
+                 A larger `customTimeouts` applies to a delete only after you deploy it:\n    \
+                 pulumi up --target 'urn:pulumi:dev::test::aws-native:test:Thing::thing' --stack <STACK>",
             ),
         ),
         (advice::read(thing(), "a|7", &kind(CloudErrorKind::Canceled)), Some("run the command again")),
@@ -218,14 +233,10 @@ fn rejected_properties_use_program_names() {
                 .to_owned(),
         ),
         (&member("clientToken"), "report this message as a bug in the aws-native provider".to_owned()),
-        (
-            "blocked. Hook failures: HookName: Acme::Guard",
-            "meet the rule of the hook above, or ask the hook's owner for an exception".to_owned(),
-        ),
     ] {
         for code in ["ValidationException", "ValidationError"] {
-            let error = service_error(code, &format!("{message}\n  type: AWS::Test::Thing, identifier: #/N"));
-            let text = advice::create(thing(), &urn("thing"), &props(json!({})), &error);
+            let error = failed(code, message, Vec::new());
+            let text = advice::create(thing(), &urn("thing"), &props(json!({})), &error, &Facts::default());
             assert_eq!(next_step(&text).as_ref(), Some(&expected), "{message}");
         }
     }
@@ -280,14 +291,31 @@ fn blame(class: ErrorClass) -> &'static str {
     }
 }
 
+/// The error of a failed event, whose context looks like the path of a property.
+fn failed(code: &str, message: &str, hooks: Vec<Hook>) -> CloudError {
+    let event =
+        Event { code: Some(code.to_owned()), message: Some(message.to_owned()), hooks, ..Event::new(Status::Failed) };
+    let (type_name, location) = ("AWS::Test::Thing", &Location::default());
+    Context { type_name, operation: "CREATE", identifier: Some("#/N"), request_token: None, location }.event(&event)
+}
+
+#[test]
+fn failed_hook_decides_the_next_step() {
+    let hook = Hook { status: "HOOK_COMPLETE_FAILED".to_owned(), ..Hook::default() };
+    let step = |error| next_step(&advice::create(thing(), &urn("thing"), &props(json!({})), &error, &Facts::default()));
+    let expected = Some("meet the rule of the hook above, or ask the hook's owner for an exception".to_owned());
+    assert_eq!(step(failed("ValidationException", "blocked", vec![hook])), expected);
+    assert_ne!(step(failed("ValidationException", "blocked. Hook failures: quoted", Vec::new())), expected);
+}
+
 /// Returns the error message of each operation for a code.
 fn error_messages(code: &str) -> [String; 4] {
     let error = service_error(code, "m");
     [
-        advice::create(thing(), &urn("thing"), &props(json!({ "name": "a", "n": 7 })), &error),
+        advice::create(thing(), &urn("thing"), &props(json!({ "name": "a", "n": 7 })), &error, &Facts::default()),
         advice::read(thing(), "a|7", &error),
-        advice::update(types::role(), &Plan::default(), &urn("thing"), &error),
-        advice::delete(thing(), "a|7", &error),
+        advice::unsettled_update(types::role(), &Plan::default(), &urn("thing"), &error),
+        advice::delete(thing(), &urn("thing"), "a|7", false, &error),
     ]
 }
 
@@ -335,13 +363,7 @@ async fn error_kinds_map_to_grpc_codes() {
         let error = CloudError::new(kind.clone(), "m");
         cloud.with(|script| script.create_failure = Some(CreateFailure::Nothing(error)));
         let request: Json = json!({ "name": "a", "n": 7 });
-        let request = CreateRequest {
-            urn: urn("thing"),
-            properties: props(request),
-            timeout: None,
-            reads_first: false,
-            preview: false,
-        };
+        let request = CreateRequest { urn: urn("thing"), properties: props(request), timeout: None, preview: false };
 
         match create(thing(), request, &cloud).await {
             Err(Failure::Refused { code: found, message }) => {

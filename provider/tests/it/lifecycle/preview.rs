@@ -13,13 +13,7 @@ use crate::lifecycle::values::{props, state, urn};
 use crate::support::lifecycle::{create, diff, update};
 
 async fn created(resource: Resource, inputs: Json) -> Map {
-    let request = CreateRequest {
-        urn: urn("thing"),
-        properties: props(inputs),
-        timeout: None,
-        reads_first: false,
-        preview: true,
-    };
+    let request = CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, preview: true };
     let cloud = FakeCloud::default();
     let response = create(resource, request, &cloud).await.unwrap();
     assert!(response.id.is_empty() && cloud.requests().is_empty());
@@ -35,7 +29,6 @@ async fn updated(resource: Resource, olds: Map, news: Json) -> Map {
         old_inputs: None,
         ignore_changes: Vec::new(),
         timeout: None,
-        reads_first: false,
         preview: true,
     };
     let cloud = FakeCloud::default();

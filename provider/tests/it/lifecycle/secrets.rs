@@ -2,7 +2,6 @@
 
 use metadata::model::Type::{Any, String as Text};
 use metadata::view::Resource;
-use provider::state::outputs;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
@@ -27,7 +26,7 @@ fn shapes() -> Resource {
 
 #[track_caller]
 fn check(resource: Resource, inputs: Json, model: Json, expected: Json) {
-    let mut found = outputs(resource, &model, &props(inputs)).unwrap();
+    let mut found = crate::support::lifecycle::stored_outputs(resource, &model, &props(inputs));
     found.remove("__inputs");
     assert_eq!(found, props(expected));
 }

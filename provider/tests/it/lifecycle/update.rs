@@ -23,7 +23,6 @@ fn request(olds: Map, news: Json) -> UpdateRequest {
         old_inputs: None,
         ignore_changes: Vec::new(),
         timeout: None,
-        reads_first: false,
         preview: false,
     }
 }

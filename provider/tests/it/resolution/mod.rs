@@ -1,5 +1,5 @@
 //! Runs each row of `cases.yaml` against the provider process, with its own environment, home directory and mock of AWS.
-#![cfg(all(unix, feature = "embedded"))]
+#![cfg(unix)]
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -4,8 +4,9 @@ use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
+use provider::catalog::Catalog;
 use provider::lifecycle::{Absence, CheckRequest, Settings};
-use provider::rpc::{Catalog, Knowledge, Provider};
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
@@ -103,10 +104,9 @@ fn existing_resource_gets_no_warning_about_its_region_or_size() {
 #[tokio::test]
 async fn strict_validation_blocks_neither_a_deployed_resource_nor_its_replacement() {
     let server = Server::start(|_, _| Reply::json(400, r#"{"__type":"ResourceNotFoundException"}"#)).await;
-    let catalog = Catalog { resource: generated::resource, package_schema: b"" };
-    let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
-        .with_knowledge(Knowledge { schema: embedded_schema, ..Knowledge::NONE })
-        .with_rules(generated::RULES);
+    let catalog =
+        Catalog { resource: generated::resource, schema: embedded_schema, rules: generated::RULES, ..Catalog::EMPTY };
+    let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
     let mut settings = configure(&server.url, json!({"strictValidation": "true"}));
     // Only a deployment records its plans, and its provider has a UUID.
     settings.get_mut().id = Some("8c1f6a52-3b0e-4d7a-9f21-5e6c7d8a9b0c".to_owned());

@@ -1,5 +1,4 @@
 //! Lists that other resources also fill: the program owns only the entries that it listed.
-#![cfg(feature = "embedded")]
 
 mod failures;
 mod keys;

@@ -184,7 +184,7 @@ fn exclusive_lists_must_name_types_with_a_shared_list() {
         (json!(true), "'exclusiveLists': expected a list of strings"),
     ] {
         let settings = props(json!({ "exclusiveLists": setting }));
-        let error = provider::config::read(&settings, &BTreeMap::new(), &|_| None).unwrap_err().to_string();
+        let error = provider::config::read(&settings, &BTreeMap::new(), None, &|_| None).unwrap_err().to_string();
         assert!(error.contains(expected), "{error}");
         assert_eq!(provider::config::check::failures(&settings)[0].reason, error);
     }

@@ -1,7 +1,6 @@
 //! The rules of `docs/dev/engine-steps.md`, through the provider's RPCs.
 //!
 //! `driver` sends the engine's calls. That the engine sends them in this order is tested in `tests/tests/e2e`.
-#![cfg(feature = "embedded")]
 
 mod accounts;
 mod candidates;

@@ -86,15 +86,15 @@ impl Deployment {
     /// The state that the Go provider stores for these inputs and this model.
     pub fn from_go(token: &str, inputs: &Json, model: Json) -> Self {
         let (mut deployment, inputs) = (Self::undeployed(token), props(inputs.clone()));
-        deployment.state = provider::state::outputs(deployment.resource_type, &model, &inputs).unwrap();
+        deployment.state = super::lifecycle::stored_outputs(deployment.resource_type, &model, &inputs);
         deployment.engine_inputs = Some(inputs);
         deployment.aws().model = Some(model);
         deployment
     }
 
     pub fn configure(&mut self, settings: Json) {
-        let configuration = provider::config::read(&props(settings), &BTreeMap::new(), &|_| None).unwrap();
-        self.resource_type.tags = configuration.settings.ignore_tags.leaked();
+        let configuration = provider::config::read(&props(settings), &BTreeMap::new(), None, &|_| None).unwrap();
+        self.resource_type.settings = Box::leak(Box::new(configuration.settings));
     }
 
     /// Replaces both copies of the inputs, as a refresh by another provider does.

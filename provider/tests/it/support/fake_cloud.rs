@@ -4,7 +4,9 @@ use std::sync::Mutex;
 
 use metadata::view::Resource;
 use provider::aws::cloud_control::error::CloudErrorKind;
+use provider::aws::cloud_control::tracking::{Receipt, RecordedCreate};
 use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
+use provider::state::outline::Outline;
 use serde_json::{Value as Json, json};
 
 use super::handler::{complete_object, without};
@@ -142,8 +144,13 @@ impl Script {
 }
 
 impl CloudControl for FakeCloud {
-    async fn create(&self, operation: &Operation<'_>, desired: &Json) -> Result<Created, CreateFailure> {
-        self.with(|script| {
+    async fn create(
+        &self,
+        operation: &Operation<'_>,
+        desired: &Json,
+        _: &Outline,
+    ) -> (Result<Created, CreateFailure>, Receipt) {
+        let result = self.with(|script| {
             script.requests.push(("create", desired.clone()));
             script.deadlines.push(operation.deadline.as_secs());
             if let Some(failure) = script.create_failure.take() {
@@ -159,7 +166,8 @@ impl CloudControl for FakeCloud {
                 Outcome::Succeeds => Ok(Created { identifier, model: script.visible().unwrap() }),
                 _ => Err(CreateFailure::Partial { identifier, model: script.visible(), error: not_stabilized() }),
             }
-        })
+        });
+        (result, Receipt::default())
     }
 
     async fn read(&self, operation: &Operation<'_>, _identifier: &str) -> Result<Option<Model>, CloudError> {
@@ -193,15 +201,26 @@ impl CloudControl for FakeCloud {
             let model = script.visible();
             let unsettled = script.unsettled;
             Err(match (failure, outcome) {
-                (Some((error, _)), _) => UpdateFailure { model: model.filter(|_| !unsettled), unsettled, error },
-                (_, Outcome::FailsAfterEffect) => UpdateFailure { model, unsettled: false, error: not_stabilized() },
-                (_, Outcome::LandsLate) => UpdateFailure { model: before, unsettled: true, error: not_stabilized() },
+                (Some((error, _)), _) => {
+                    UpdateFailure { model: model.filter(|_| !unsettled), unsettled, open_request: None, error }
+                }
+                (_, Outcome::FailsAfterEffect) => {
+                    UpdateFailure { model, unsettled: false, open_request: None, error: not_stabilized() }
+                }
+                (_, Outcome::LandsLate) => {
+                    UpdateFailure { model: before, unsettled: true, open_request: None, error: not_stabilized() }
+                }
                 (_, Outcome::Succeeds | Outcome::IsIgnored) => return Ok(model.unwrap()),
             })
         })
     }
 
-    async fn delete(&self, operation: &Operation<'_>, _identifier: &str) -> Result<(), CloudError> {
+    async fn delete(
+        &self,
+        operation: &Operation<'_>,
+        _identifier: &str,
+        _: RecordedCreate<'_>,
+    ) -> Result<(), CloudError> {
         self.with(|script| {
             script.requests.push(("delete", Json::Null));
             script.deadlines.push(operation.deadline.as_secs());

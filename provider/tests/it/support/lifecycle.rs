@@ -6,7 +6,7 @@ use std::sync::{Arc, LazyLock, Mutex};
 use futures_util::FutureExt as _;
 use metadata::view::{Properties, Resource, Type};
 use provider::aws::cloud_control::CloudControl;
-use provider::aws::journal::Journal;
+use provider::aws::records::RunRecords;
 use provider::inputs::validate::Schema;
 use provider::lifecycle::{
     Absence, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure,
@@ -21,7 +21,7 @@ use super::values::urn;
 
 thread_local! {
     /// Each test has a thread of its own, and stands for one run.
-    static JOURNAL: &'static Journal = Box::leak(Box::new(Journal::off()));
+    static RECORDS: &'static RunRecords = Box::leak(Box::default());
 }
 
 static SCHEMAS: LazyLock<TestSchemas> = LazyLock::new(TestSchemas::default);
@@ -80,7 +80,7 @@ fn derived_schema(resource: Resource) -> Json {
 }
 
 fn of(resource_type: impl Into<ResourceType>) -> Lifecycle<'static> {
-    Lifecycle::new(resource_type, &*SCHEMAS, Some(JOURNAL.with(|journal| *journal)))
+    Lifecycle::new(resource_type, &*SCHEMAS, Some(RECORDS.with(|records| *records)))
 }
 
 pub fn check(ty: impl Into<ResourceType>, request: CheckRequest, settings: &Settings) -> Result<CheckResult, Failure> {
@@ -131,7 +131,7 @@ pub async fn delete(
     request: DeleteRequest,
     cloud: &impl CloudControl,
 ) -> Result<(), Failure> {
-    of(ty).delete(request, &Map::new(), cloud).await
+    of(ty).delete(request, &Map::new(), cloud).await.map_err(|failed| failed.failure)
 }
 
 /// The operations that an update from `old` to `new` sends, on a state that has only the Go provider's keys.
@@ -140,14 +140,20 @@ pub fn patch(ty: impl Into<ResourceType>, old: &Map, new: &Map, model: &Json) ->
     let request = UpdateRequest {
         id: vec!["n"; ty.primary_identifier().len().max(1)].join("|"),
         urn: urn("thing"),
-        olds: provider::state::outputs(ty, model, old).unwrap(),
+        olds: stored_outputs(ty, model, old),
         news: new.clone(),
         old_inputs: None,
         ignore_changes: Vec::new(),
         timeout: None,
-        reads_first: false,
         preview: false,
     };
     update(ty, request, &cloud).now_or_never().unwrap().unwrap();
     cloud.requests().into_iter().flat_map(|(_, patch)| patch.as_array().unwrap().clone()).collect()
+}
+
+/// The outputs that the provider stores for a model.
+pub fn stored_outputs(resource_type: impl Into<ResourceType>, model: &Json, inputs: &Map) -> Map {
+    let resource_type = resource_type.into();
+    let live = provider::model::convert::from_cfn(model, resource_type.properties()).unwrap();
+    provider::state::outputs(resource_type, live, inputs.clone())
 }

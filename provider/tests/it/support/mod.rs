@@ -1,6 +1,5 @@
 //! Test doubles and sample data that the tests share.
 
-#[cfg(feature = "embedded")]
 pub mod deployment;
 pub mod engine;
 pub mod fake_cloud;
@@ -11,7 +10,6 @@ pub mod random;
 pub mod record;
 pub mod recording;
 pub mod rng;
-#[cfg(feature = "embedded")]
 pub mod samples;
 pub mod server;
 pub mod values;

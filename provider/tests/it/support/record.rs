@@ -59,7 +59,7 @@ impl Record {
 
     pub async fn create(&mut self, inputs: &Map, cloud: &FakeCloud) -> Result<(), Failure> {
         let (urn, properties) = (self.urn.clone(), inputs.clone());
-        let request = CreateRequest { urn, properties, timeout: None, reads_first: false, preview: false };
+        let request = CreateRequest { urn, properties, timeout: None, preview: false };
         let result = lifecycle::create(self.resource_type, request, cloud).await;
         self.store(result.map(|created| (created.properties, inputs.clone())))
     }
@@ -105,7 +105,6 @@ impl Record {
             old_inputs: self.engine_inputs.clone(),
             ignore_changes: self.ignore_changes.clone(),
             timeout: None,
-            reads_first: false,
             preview: false,
         }
     }

@@ -2,7 +2,6 @@
 //!
 //! A transcript is an RPC log (`PULUMI_AWS_NATIVE_RPC_LOG`) with placeholders; see `docs/dev/transcripts.md`. Each line
 //! is compared with the HTTP requests that the AWS stub received and with the provider's own log.
-#![cfg(feature = "embedded")]
 #![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods, reason = "tests panic on failure")]
 
 use std::path::{Path, PathBuf};

@@ -13,7 +13,8 @@ use protocol::pulumirpc as pb;
 use protocol::pulumirpc::check_request::AutonamingOptions;
 use protocol::pulumirpc::check_request::autonaming_options::Mode;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::{Request, Status};
@@ -96,7 +97,7 @@ pub async fn play(lines: &[Json]) {
 }
 
 fn provider() -> Provider {
-    let catalog = Catalog { resource: generated::resource, package_schema: b"" };
+    let catalog = Catalog { resource: generated::resource, ..Catalog::EMPTY };
     let variables = |name: &str| match name {
         "PULUMI_AWS_NATIVE_RPC_LOG" => Some(FOLDER.with_borrow(|folder| format!("{folder}/rpc.jsonl"))),
         "PULUMI_AWS_NATIVE_JOURNAL" => Some(FOLDER.with_borrow(|folder| format!("{folder}/journal"))),

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl, CreateFailure};
+use provider::state::outline::Outline;
 use serde_json::json;
 
 use super::script::{Harness, operation};
@@ -10,7 +12,7 @@ use super::script::{Harness, operation};
 const HOUR: Duration = Duration::from_secs(3600);
 
 async fn delete(harness: &Harness) -> String {
-    match harness.client.delete(&operation(HOUR), "q-1").await {
+    match harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await {
         Ok(()) => "deleted".to_owned(),
         Err(error) => error.message.lines().next().unwrap().to_owned(),
     }
@@ -109,7 +111,7 @@ async fn waiting_does_not_consume_an_attempt() {
 async fn similar_creates_are_not_adopted() {
     let script = "create !ClientTokenConflictException#taken\nrequests CREATE@q-1=r-9";
     let harness = Harness::new(script, 25);
-    match harness.client.create(&operation(HOUR), &json!({"QueueName": "q"})).await {
+    match harness.client.create(&operation(HOUR), &json!({"QueueName": "q"}), &Outline::default()).await.0 {
         Err(CreateFailure::Nothing(error)) => assert!(error.message.contains("taken"), "{error}"),
         other => panic!("{other:?}"),
     }

@@ -13,7 +13,8 @@ use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
 use protocol::pulumirpc::resource_provider_server::{ResourceProvider as _, ResourceProviderServer};
 use protocol::schema::WithSchema;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
@@ -51,7 +52,7 @@ fn find(token: &str) -> Option<Resource> {
 
 fn provider(version: &str) -> Provider {
     let package_schema = zstd::bulk::compress(&serde_json::to_vec(&REFRESHED.package).unwrap(), 1).unwrap().leak();
-    let catalog = Catalog { resource: find, package_schema };
+    let catalog = Catalog { resource: find, package_schema, ..Catalog::EMPTY };
     let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
     provider.started_as(format!("resource-aws-native-v{version}/plugin").as_ref())
 }

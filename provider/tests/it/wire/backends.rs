@@ -6,7 +6,8 @@ use std::collections::HashMap;
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
@@ -36,7 +37,7 @@ async fn resumes(first: Run, second: Run) -> bool {
         ];
         VARIABLES.set(variables.into_iter().filter_map(|(name, value)| Some((name, value?.to_owned()))).collect());
         let variable = |name: &str| VARIABLES.with_borrow(|variables| variables.get(name).cloned());
-        let catalog = Catalog { resource: generated::resource, package_schema: b"" };
+        let catalog = Catalog { resource: generated::resource, ..Catalog::EMPTY };
         let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), variable);
         let mut request = configure(&server.url, json!({}));
         request.get_mut().id = Some(id.to_owned());

@@ -72,17 +72,17 @@ async fn the_account_guard_holds_even_without_validation() {
 }
 
 #[tokio::test]
-#[cfg(feature = "embedded")]
 async fn every_warning_of_a_call_is_shown_in_one_message() {
     use protocol::engine::EngineClient;
-    use provider::rpc::{Catalog, Knowledge, Provider};
+    use provider::catalog::Catalog;
+    use provider::rpc::Provider;
 
     let engine = crate::support::engine::RecordingEngine::default();
     let address = engine.listen().await;
-    let catalog = Catalog { resource: generated::resource, package_schema: b"" };
+    let catalog =
+        Catalog { resource: generated::resource, schema: crate::support::lifecycle::embedded_schema, ..Catalog::EMPTY };
     let cancel = tokio_util::sync::CancellationToken::new();
-    let provider = Provider::new(catalog, EngineClient::attached(&address), &cancel, |_| None)
-        .with_knowledge(Knowledge { schema: crate::support::lifecycle::embedded_schema, ..Knowledge::NONE });
+    let provider = Provider::new(catalog, EngineClient::attached(&address), &cancel, |_| None);
     provider.configure(configure(&format!("http://{address}"), json!({}))).await.unwrap();
 
     let tags = Vec::from_iter((0..30).map(|index| json!({"key": format!("k{index}"), "value": "v".repeat(300)})));

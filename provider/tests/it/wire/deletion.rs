@@ -3,6 +3,7 @@
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use provider::aws::cloud_control::CloudControl as _;
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use serde_json::json;
 use tonic::Request;
 
@@ -19,7 +20,7 @@ async fn a_failed_deletion_succeeds_if_the_resource_is_gone() {
             [("!ResourceNotFoundException", true), ("{}", false), ("?", false), ("!AccessDenied", false)]
         {
             let harness = Harness::new(&format!("delete {failure}\nget {read}"), 25);
-            let error = harness.client.delete(&operation(HOUR), "q-1").await.err();
+            let error = harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await.err();
             assert_eq!(error.is_none(), deleted, "{failure} {read}");
             assert!(error.is_none_or(|error| error.message.contains(": bad")));
             harness.calls();

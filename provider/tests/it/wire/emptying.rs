@@ -3,7 +3,8 @@
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
@@ -43,7 +44,7 @@ async fn destroy_after(
         _ => Reply::json(200, DONE),
     })
     .await;
-    let catalog = Catalog { resource: generated::resource, package_schema: b"" };
+    let catalog = Catalog { resource: generated::resource, ..Catalog::EMPTY };
     let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
     let settings = json!({"endpoints": {"cloudcontrol": server.url, "sts": server.url, "s3": server.url}});
     provider.configure(configure(&server.url, settings)).await.unwrap();

@@ -3,7 +3,8 @@
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
@@ -17,7 +18,7 @@ const GO: &str = "grpc-go/1.63.2";
 async fn warnings(user_agent: &str, handshake: Option<pb::ProviderHandshakeRequest>, has_id: bool) -> usize {
     let engine = RecordingEngine::default();
     let address = engine.listen().await;
-    let catalog = Catalog { resource: |_| None, package_schema: b"" };
+    let catalog = Catalog::EMPTY;
     let provider = Provider::new(catalog, EngineClient::attached(&address), &CancellationToken::new(), |_| None);
     if let Some(handshake) = handshake {
         provider.handshake(Request::new(handshake)).await.unwrap();

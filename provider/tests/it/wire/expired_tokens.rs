@@ -6,6 +6,7 @@ use futures_util::future::join_all;
 use provider::aws::cloud_control::client::Client;
 use provider::aws::cloud_control::sdk::SdkApi;
 use provider::aws::cloud_control::{CloudControl as _, CloudErrorKind};
+use provider::state::outline::Outline;
 use serde_json::json;
 
 use super::http_responses::{DONE, MODEL, RUNNING, client, configuration, operation};
@@ -47,7 +48,7 @@ async fn create_outlasts_its_session() {
             (request.target == rejected && has_first_key(request)).then(|| Reply::json(400, EXPIRED))
         })
         .await;
-        let created = client_with(&server, ROLE).await.create(&operation(), &json!({})).await;
+        let created = client_with(&server, ROLE).await.create(&operation(), &json!({}), &Outline::default()).await.0;
         assert_eq!(created.map(|created| created.identifier).map_err(|error| error.to_string()), Ok("q-1".to_owned()));
 
         assert_eq!((server.count(rejected), server.count("assumerole")), (2, 2), "{rejected}");
@@ -101,6 +102,6 @@ async fn operation_that_failed_with_an_expired_token_is_not_repeated() {
         (request.target != "assumerole").then(|| Reply::json(200, json!({"ProgressEvent": event}).to_string()))
     })
     .await;
-    assert!(client_with(&server, ROLE).await.create(&operation(), &json!({})).await.is_err());
+    assert!(client_with(&server, ROLE).await.create(&operation(), &json!({}), &Outline::default()).await.0.is_err());
     assert_eq!((server.count("createresource"), server.count("assumerole")), (1, 1));
 }

@@ -6,14 +6,22 @@ use std::time::Duration;
 use provider::aws::cloud_control::client::Client;
 use provider::aws::cloud_control::failure::Location;
 use provider::aws::cloud_control::sdk::SdkApi;
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl, CloudErrorKind, Operation};
 use provider::aws::identity;
 use provider::config::{self, Configuration};
+use provider::state::outline::Outline;
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 
 use super::identity::STORED;
 use super::server::{Reply, Server};
+
+/// Connects in an environment without credentials, in which the default chain reaches no metadata service.
+pub fn connect(configuration: &Configuration) -> Result<identity::Session, identity::IdentityError> {
+    let environment = |name: &str| (name == "AWS_EC2_METADATA_DISABLED").then(|| "true".to_owned());
+    identity::connect(configuration, &environment, &mut Vec::new())
+}
 
 /// A configuration that reaches `url` and nothing else.
 pub fn configuration(url: &str, more: &[(&str, &str)]) -> Configuration {
@@ -26,7 +34,7 @@ pub fn configuration(url: &str, more: &[(&str, &str)]) -> Configuration {
         ("endpoints", endpoints.as_str()),
     ];
     let variables = keys.iter().chain(more).map(|(key, text)| (format!("aws-native:config:{key}"), (*text).to_owned()));
-    config::read(&value::Map::new(), &variables.collect(), &|_| None).unwrap()
+    config::read(&value::Map::new(), &variables.collect(), None, &|_| None).unwrap()
 }
 
 pub async fn client(configuration: &Configuration) -> Client<SdkApi> {
@@ -41,7 +49,7 @@ pub async fn client(configuration: &Configuration) -> Client<SdkApi> {
             Box::pin(std::future::ready(()))
         }
     }
-    let session = identity::connect(configuration).await.unwrap();
+    let session = connect(configuration).unwrap();
     let api = SdkApi::new(session.cloud_control, configuration.role_arn.clone());
     Client::new(api, Location::default(), Arc::new(Silent), CancellationToken::new(), configuration.attempts())
 }
@@ -74,8 +82,12 @@ async fn lifecycle_over_http() {
     })
     .await;
     let configuration = configuration(&server.url, &[("roleArn", "arn:aws:iam::123456789012:role/Deploy")]);
-    let created =
-        client(&configuration).await.create(&operation(), &json!({"Delay": 30_000_000_000_u64})).await.unwrap();
+    let created = client(&configuration)
+        .await
+        .create(&operation(), &json!({"Delay": 30_000_000_000_u64}), &Outline::default())
+        .await
+        .0
+        .unwrap();
     assert_eq!((created.identifier.as_str(), created.model), ("q-1", json!({"Delay": 30_000_000_000_u64})));
 
     let seen = server.seen();
@@ -194,7 +206,11 @@ async fn throttled_requests_are_retried_with_the_same_token() {
         _ => Reply::json(200, r#"{"ProgressEvent":{"OperationStatus":"SUCCESS"}}"#),
     })
     .await;
-    client(&configuration(&server.url, &[])).await.delete(&operation(), "q-1").await.unwrap();
+    client(&configuration(&server.url, &[]))
+        .await
+        .delete(&operation(), "q-1", RecordedCreate::default())
+        .await
+        .unwrap();
     let tokens =
         server.seen().iter().map(|seen| seen.body.split("ClientToken").nth(1).unwrap().to_owned()).collect::<Vec<_>>();
     assert_eq!(tokens.len(), 2);
@@ -215,7 +231,8 @@ async fn created(first: Reply, polled: Reply) -> Result<String, String> {
         _ => Reply::json(200, DONE),
     })
     .await;
-    let created = client(&configuration(&server.url, &[])).await.create(&operation(), &json!({})).await;
+    let created =
+        client(&configuration(&server.url, &[])).await.create(&operation(), &json!({}), &Outline::default()).await.0;
     created.map(|created| created.identifier).map_err(|failure| format!("{failure}"))
 }
 

@@ -1,5 +1,6 @@
 //! Identifiers survive retries and interruptions. Uses a virtual clock.
 
+use provider::inputs::autoname::origin::{CheckedName, NameOrigin};
 use std::time::Duration;
 
 use super::ownership::{HOUR, create};
@@ -84,7 +85,9 @@ async fn a_throttled_create_is_not_repeated_if_its_resource_exists() {
     let rest = "get !ResourceNotFoundException\ncreate !AlreadyExistsException#taken\nget {}";
     let folder = tempfile::tempdir().unwrap();
     let harness = Harness::with_journal(&format!("{}{rest}", throttled("q-0a1b2c3")), folder.path());
-    harness.journal().generated(super::script::URN, Some(("queueName".to_owned(), "q-0a1b2c3".to_owned())));
+    let name =
+        CheckedName { property: "queueName".to_owned(), name: "q-0a1b2c3".into(), origin: NameOrigin::Generated };
+    harness.records.set_name(super::script::URN, Some(name));
     assert_eq!(create(&harness, HOUR).await.0, "partial q-0a1b2c3");
     harness.calls();
 }

@@ -2,9 +2,10 @@
 
 use futures_util::future::join_all;
 use provider::aws::cloud_control::CloudControl as _;
-use provider::aws::identity::{self, IdentityError};
+use provider::aws::identity::IdentityError;
 use provider::config;
 
+use super::http_responses::connect;
 use super::http_responses::{client, configuration, operation};
 use super::server::{Reply, Server};
 
@@ -22,7 +23,7 @@ const IDENTITY: &str = "<GetCallerIdentityResponse xmlns=\"https://sts.amazonaws
 #[tokio::test]
 async fn account_id_is_fetched_once() {
     let server = Server::start(|_, _| xml(200, IDENTITY)).await;
-    let session = identity::connect(&configuration(&server.url, &[])).await.unwrap();
+    let session = connect(&configuration(&server.url, &[])).unwrap();
     assert_eq!(session.known_account(), None);
     let (one, two) = tokio::join!(session.account(), session.account());
     assert_eq!((one.unwrap(), two.unwrap()), ("111122223333", "111122223333"));
@@ -42,7 +43,7 @@ async fn rejected_credentials_include_a_hint() {
         )
     })
     .await;
-    let session = identity::connect(&configuration(&server.url, &[])).await.unwrap();
+    let session = connect(&configuration(&server.url, &[])).unwrap();
     let error = session.account().await.unwrap_err();
     assert!(matches!(error, IdentityError::Account { credentials: true, .. }), "{error:?}");
     assert_eq!(
@@ -64,7 +65,7 @@ async fn sts_throttling_does_not_suggest_renewing_credentials() {
         )
     })
     .await;
-    let session = identity::connect(&configuration(&server.url, &[])).await.unwrap();
+    let session = connect(&configuration(&server.url, &[])).unwrap();
     let error = session.account().await.unwrap_err();
     assert!(matches!(error, IdentityError::Account { credentials: false, .. }), "{error:?}");
     assert_eq!(error.to_string(), "could not get AWS account ID: STS returned Throttling: Rate exceeded; retry later");
@@ -87,7 +88,7 @@ async fn an_assumed_role_signs_requests() {
     .await;
     let role = r#"{"roleArn":"arn:aws:iam::111122223333:role/Deploy","sessionName":"ci","durationSeconds":1800,
         "externalId":"e","tags":{"team":"infra"},"transitiveTagKeys":["team"]}"#;
-    let session = identity::connect(&configuration(&server.url, &[("assumeRole", role)])).await.unwrap();
+    let session = connect(&configuration(&server.url, &[("assumeRole", role)])).unwrap();
     session.account().await.unwrap();
     session.account().await.unwrap();
     let seen = server.seen();
@@ -120,7 +121,7 @@ async fn roles_are_chained() {
     .await;
     let roles = r#"[{"roleArn":"arn:aws:iam::111122223333:role/one"},
         {"roleArn":"arn:aws:iam::111122223333:role/two","sourceIdentity":"ann"}]"#;
-    let session = identity::connect(&configuration(&server.url, &[("assumeRole", roles)])).await.unwrap();
+    let session = connect(&configuration(&server.url, &[("assumeRole", roles)])).unwrap();
     session.account().await.unwrap();
     session.account().await.unwrap();
     let seen = server.seen();
@@ -158,8 +159,8 @@ async fn a_web_identity_signs_requests() {
             ("endpoints", &format!(r#"{{"sts":"{}"}}"#, server.url)),
         ]
         .map(|(key, text)| (format!("aws-native:config:{key}"), text.to_owned()));
-        let configuration = config::read(&value::Map::new(), &variables.into(), &|_| None).unwrap();
-        let session = identity::connect(&configuration).await.unwrap();
+        let configuration = config::read(&value::Map::new(), &variables.into(), None, &|_| None).unwrap();
+        let session = connect(&configuration).unwrap();
         session.account().await.unwrap();
 
         let seen = server.seen();
@@ -221,9 +222,9 @@ async fn invalid_web_identity_includes_a_hint() {
             ("endpoints", &format!(r#"{{"sts":"{}"}}"#, server.url)),
         ]
         .map(|(key, text)| (format!("aws-native:config:{key}"), text.to_owned()));
-        let configuration = config::read(&value::Map::new(), &variables.into(), &|_| None).unwrap();
+        let configuration = config::read(&value::Map::new(), &variables.into(), None, &|_| None).unwrap();
 
-        let error = identity::connect(&configuration).await.unwrap().account().await.unwrap_err();
+        let error = connect(&configuration).unwrap().account().await.unwrap_err();
         assert_eq!(error.to_string(), format!("could not get AWS account ID: {expected}").replace("STORED", STORED));
     }
 }
@@ -239,7 +240,7 @@ async fn assume_role_error_names_the_role() {
     })
     .await;
     let role = r#"{"roleArn":"arn:aws:iam::111122223333:role/Deploy"}"#;
-    let session = identity::connect(&configuration(&server.url, &[("assumeRole", role)])).await.unwrap();
+    let session = connect(&configuration(&server.url, &[("assumeRole", role)])).unwrap();
     let error = session.account().await.unwrap_err().to_string();
     assert_eq!(
         error,
@@ -264,8 +265,8 @@ async fn a_configured_profile_outranks_other_sources() {
         ("endpoints", &format!(r#"{{"sts":"{}"}}"#, server.url)),
     ]
     .map(|(key, text)| (format!("aws-native:config:{key}"), text.to_owned()));
-    let configuration = config::read(&value::Map::new(), &variables.into(), &|_| None).unwrap();
-    let session = identity::connect(&configuration).await.unwrap();
+    let configuration = config::read(&value::Map::new(), &variables.into(), None, &|_| None).unwrap();
+    let session = connect(&configuration).unwrap();
     session.account().await.unwrap();
     assert!(server.seen()[0].head.contains("credential=akidprofile/"), "{}", server.seen()[0].head);
 }
@@ -284,8 +285,8 @@ async fn missing_profile_error_lists_the_searched_files() {
         ("endpoints", r#"{"sts":"http://127.0.0.1:9"}"#),
     ]
     .map(|(key, text)| (format!("aws-native:config:{key}"), text.to_owned()));
-    let configuration = config::read(&value::Map::new(), &variables.into(), &|_| None).unwrap();
-    let error = identity::connect(&configuration).await.unwrap_err();
+    let configuration = config::read(&value::Map::new(), &variables.into(), None, &|_| None).unwrap();
+    let error = connect(&configuration).unwrap_err();
     assert!(matches!(error, IdentityError::Profile(_)), "{error:?}");
     let text = error.to_string();
     for part in [
@@ -298,6 +299,9 @@ async fn missing_profile_error_lists_the_searched_files() {
     assert!(!text.contains("canary"), "{text}");
 }
 
+#[cfg(unix)]
+const NO_KEYS: [(&str, &str); 2] = [("accessKey", ""), ("secretKey", "")];
+
 /// Runs on the virtual clock. No shorter timeout of the surrounding call may end the process.
 #[cfg(unix)]
 #[tokio::test(start_paused = true)]
@@ -305,9 +309,9 @@ async fn a_credential_process_may_run_for_a_minute() {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, "[slow]\ncredential_process = exec sleep 600\n").unwrap();
     let server = Server::start(|_, _| xml(200, IDENTITY)).await;
-    let mut configuration = configuration(&server.url, &[("sharedCredentialsFile", file.path().to_str().unwrap())]);
-    configuration.credentials = config::Credentials::Profile("slow".to_owned());
-    let error = identity::connect(&configuration).await.unwrap().account().await.unwrap_err().to_string();
+    let settings = [("sharedCredentialsFile", file.path().to_str().unwrap()), ("profile", "slow")];
+    let configuration = configuration(&server.url, &[NO_KEYS, settings].concat());
+    let error = connect(&configuration).unwrap().account().await.unwrap_err().to_string();
     assert!(error.contains("did not finish within 60 s"), "{error}");
 }
 
@@ -321,9 +325,8 @@ async fn waiting_requests_share_a_failed_prompt() {
         let file = folder.path().join("credentials");
         std::fs::write(&file, format!("[p]\ncredential_process = echo >> {prompts:?} && false\n")).unwrap();
         let server = Server::start(|_, _| xml(200, IDENTITY)).await;
-        let settings = [("sharedCredentialsFile", file.to_str().unwrap()), ("assumeRole", role)];
-        let mut configuration = configuration(&server.url, &settings);
-        configuration.credentials = config::Credentials::Profile("p".to_owned());
+        let settings = [("sharedCredentialsFile", file.to_str().unwrap()), ("profile", "p"), ("assumeRole", role)];
+        let configuration = configuration(&server.url, &[&NO_KEYS[..], &settings].concat());
         let client = client(&configuration).await;
         let operation = operation();
         // A later request tries again.

@@ -4,8 +4,10 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl, CreateFailure};
 use provider::aws::journal::{Journal, Place};
+use provider::state::outline::Outline;
 use serde_json::{Value as Json, json};
 use tempfile::TempDir;
 
@@ -29,7 +31,7 @@ fn desired() -> Json {
 
 /// Runs a create and summarizes the result.
 async fn create(harness: &Harness, desired: &Json) -> String {
-    match harness.client.create(&operation(HOUR), desired).await {
+    match harness.client.create(&operation(HOUR), desired, &Outline::default()).await.0 {
         Ok(created) => format!("created {}", created.identifier),
         Err(CreateFailure::Nothing(error)) => format!("nothing: {}", error.message.lines().next().unwrap()),
         Err(CreateFailure::Partial { identifier, .. }) => format!("partial {identifier}"),
@@ -47,7 +49,7 @@ async fn killed(script: &str, folder: &Path) -> Vec<String> {
 
 /// Whether the next process would find the create in the journal.
 fn is_kept(folder: &Path) -> bool {
-    Journal::open(Some(folder.to_owned()), &Place::default(), || Duration::from_secs(1_000_000))
+    Journal::open(folder.to_owned(), &Place::default(), &Place::default(), || Duration::from_secs(1_000_000))
         .unfinished(URN)
         .is_some()
 }
@@ -233,7 +235,7 @@ async fn forced_replacement_does_not_delete_the_resumed_resource() {
     // `pulumi up --replace` calls Create without mentioning the old resource, then deletes the old one.
     let harness = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
     assert_eq!(create(&harness, &desired()).await, "created q-1");
-    harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+    harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await.unwrap();
     assert_eq!(harness.calls(), "create get");
     let notice = harness.notices().pop().unwrap();
     assert!(
@@ -242,8 +244,8 @@ async fn forced_replacement_does_not_delete_the_resumed_resource() {
     );
     // Another resource of that name is deleted normally, as is this one in the next process.
     let next = Harness::with_journal("delete SUCCESS\ndelete SUCCESS", folder.path());
-    next.client.delete(&operation(HOUR), "q-0").await.unwrap();
-    next.client.delete(&operation(HOUR), "q-1").await.unwrap();
+    next.client.delete(&operation(HOUR), "q-0", RecordedCreate::default()).await.unwrap();
+    next.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await.unwrap();
     assert_eq!(next.calls(), "delete delete");
 }
 

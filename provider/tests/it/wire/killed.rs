@@ -15,6 +15,8 @@ use provider::aws::cloud_control::failure::Location;
 use provider::aws::cloud_control::notices::{NoticeKind, Notices};
 use provider::aws::cloud_control::{CloudControl, CloudErrorKind};
 use provider::aws::journal::{Journal, Outcome, Place};
+use provider::aws::records::RunRecords;
+use provider::state::outline::Outline;
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
@@ -132,10 +134,11 @@ impl Notices for Silent {
 
 /// Simulates a new process, with its own client and a journal loaded from `folder`.
 async fn create(service: Service, folder: &Path) -> String {
-    let journal = Journal::open(Some(folder.to_owned()), &Place::default(), || Duration::from_secs(1_000_000));
+    let place = Place::default();
+    let records = RunRecords::open(Some(folder.to_owned()), &place, &place, || Duration::from_secs(1_000_000));
     let (notices, never) = (Arc::new(Silent), CancellationToken::new());
-    let client = Client::new(service, Location::default(), notices, never, 25).with_journal(Arc::new(journal));
-    client.create(&operation(HOUR), &json!({"Size": 1})).await.unwrap().identifier
+    let client = Client::new(service, Location::default(), notices, never, 25).with_records(Arc::new(records));
+    client.create(&operation(HOUR), &json!({"Size": 1}), &Outline::default()).await.0.unwrap().identifier
 }
 
 /// 250 kill times that span a create, including throttled retries.
@@ -190,7 +193,9 @@ async fn without_a_journal_kills_cause_duplicates() {
     // A cleared entry lets the next process start over.
     let folder = tempfile::tempdir().unwrap();
     let _ = tokio::time::timeout(Duration::from_secs(1), create(service.clone(), folder.path())).await;
-    let journal = Journal::open(Some(folder.path().to_owned()), &Place::default(), || Duration::from_secs(1_000_000));
+    let journal = Journal::open(folder.path().to_owned(), &Place::default(), &Place::default(), || {
+        Duration::from_secs(1_000_000)
+    });
     assert!(journal.unfinished(URN).is_some());
     journal.end(URN, Outcome::Nothing);
     assert!(journal.unfinished(URN).is_none());

@@ -7,7 +7,8 @@ use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Knowledge, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::{Code, Request};
@@ -44,14 +45,13 @@ async fn three_reasons_why_a_type_is_missing() {
         )
     })
     .await;
-    let knowledge = Knowledge {
+    let catalog = Catalog {
+        resource: find,
         offered: |_, region| Some(region == "us-west-2"),
         regions: |_| Some(vec!["us-west-2"]),
-        ..Knowledge::NONE
+        ..Catalog::EMPTY
     };
-    let catalog = Catalog { resource: find, package_schema: b"" };
     let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
-    let provider = provider.with_knowledge(knowledge);
     let args = json!({
         "region": "us-east-2", "accessKey": "AK", "secretKey": "SK", "skipCredentialsValidation": "true",
         "endpoints": { "cloudcontrol": server.url },

@@ -5,12 +5,10 @@ use crate::support::random;
 
 mod adoption;
 mod aliases;
-#[cfg(feature = "embedded")]
 mod backends;
 mod commands;
 mod configuration;
 mod deletion;
-#[cfg(feature = "embedded")]
 mod emptying;
 mod engines;
 mod expired_tokens;
@@ -27,7 +25,6 @@ mod outages;
 mod outcomes;
 mod ownership;
 mod prepared_calls;
-#[cfg(feature = "embedded")]
 mod protected_types;
 mod random_scripts;
 mod reads;
@@ -41,7 +38,6 @@ use crate::support::server;
 mod progress;
 pub mod service;
 mod tags;
-#[cfg(feature = "embedded")]
 mod updates;
 mod waiting;
 

@@ -3,11 +3,12 @@
 use std::time::Duration;
 
 use provider::aws::cloud_control::{CloudControl as _, CloudErrorKind};
-use provider::aws::identity;
 use provider::config::Configuration;
+use provider::state::outline::Outline;
 use serde_json::json;
 use tokio::net::TcpSocket;
 
+use super::http_responses::connect;
 use super::http_responses::{DONE, MODEL, RUNNING, client, configuration, operation};
 use super::server::{Reply, Server};
 
@@ -75,7 +76,7 @@ async fn sts_is_retried_too() {
     const IDENTITY: &str = "<GetCallerIdentityResponse><GetCallerIdentityResult><Account>111122223333</Account>\
         </GetCallerIdentityResult></GetCallerIdentityResponse>";
     let server = Server::start(|_, before| if before == 0 { gateway_page() } else { xml(200, IDENTITY) }).await;
-    let session = identity::connect(&without_max_retries(&server.url)).await.unwrap();
+    let session = connect(&without_max_retries(&server.url)).unwrap();
     assert_eq!(session.account().await.unwrap(), "111122223333");
 }
 
@@ -104,7 +105,11 @@ async fn only_a_rejected_credential_renewal_ends_the_wait() {
         .await;
         // With one attempt per call, the failure reaches the polling loop.
         let settings = [("assumeRole", r#"{"roleArn":"arn:aws:iam::111122223333:role/R"}"#), ("maxRetries", "1")];
-        let created = client(&configuration(&server.url, &settings)).await.create(&operation(), &json!({})).await;
+        let created = client(&configuration(&server.url, &settings))
+            .await
+            .create(&operation(), &json!({}), &Outline::default())
+            .await
+            .0;
         assert_eq!(created.is_ok(), succeeds, "{case}: {created:?}");
         assert!(server.count("assumerole") > 1 && server.count("createresource") == 1, "{case}");
     }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl, CloudErrorKind};
 use serde_json::json;
 
@@ -34,7 +35,7 @@ async fn delete_outcomes() {
         ),
     ] {
         let harness = Harness::new(script, 25);
-        let found = match harness.client.delete(&operation(HOUR), "q-1").await {
+        let found = match harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await {
             Ok(()) => "deleted".to_owned(),
             Err(error) => first_line(&error.message).to_owned(),
         };

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure};
+use provider::state::outline::Outline;
 use serde_json::json;
 
 use super::script::{Harness, operation};
@@ -15,7 +16,7 @@ pub(super) async fn create(harness: &Harness, deadline: Duration) -> (String, St
         let facts = |line: &&str| !line.trim_start().starts_with("type: ");
         error.message.lines().filter(facts).map(str::trim).collect::<Vec<_>>().join("; ")
     };
-    match harness.client.create(&operation(deadline), &json!({"QueueName": "orders"})).await {
+    match harness.client.create(&operation(deadline), &json!({"QueueName": "orders"}), &Outline::default()).await.0 {
         Ok(created) => (format!("created {}", created.identifier), String::new()),
         Err(CreateFailure::Nothing(error)) => {
             (error.existing.as_ref().map_or("nothing".to_owned(), |id| format!("unowned {id}")), text(&error))
@@ -181,7 +182,7 @@ async fn next_run_resolves_ownership_of_an_explicit_name() {
             tokio::time::sleep(Duration::from_secs(1)).await;
             cancellation.cancel();
         });
-        match harness.client.create(&operation(HOUR), &json!({"QueueName": "orders"})).await {
+        match harness.client.create(&operation(HOUR), &json!({"QueueName": "orders"}), &Outline::default()).await.0 {
             Err(CreateFailure::Nothing(error)) => assert!(error.kept && error.accepted, "{error:?}"),
             other => panic!("{other:?}"),
         }

@@ -9,8 +9,8 @@ use aws_sdk_cloudcontrol::config::{ConfigBag, Credentials, Intercept, Region, Ru
 use aws_sdk_cloudcontrol::error::BoxError;
 use provider::aws::cloud_control::api::{Api as _, Mutation};
 use provider::aws::cloud_control::sdk::SdkApi;
-use provider::aws::identity;
 
+use super::http_responses::connect;
 use super::http_responses::{DONE, configuration};
 use super::server::{Reply, Server};
 
@@ -44,7 +44,7 @@ impl Intercept for Parts {
 /// Sends one create through the SDK's client, and the same twice through the provider.
 async fn create_both_ways() -> (Server, Vec<BTreeSet<String>>) {
     let (server, parts) = (Server::start(|_, _| Reply::json(200, DONE)).await, Parts::default());
-    let session = identity::connect(&configuration(&server.url, &[])).await.unwrap();
+    let session = connect(&configuration(&server.url, &[])).unwrap();
     let client = Client::from_conf(session.cloud_control.config().to_builder().interceptor(parts.clone()).build());
     client
         .create_resource()
@@ -81,13 +81,13 @@ async fn request_equals_the_clients_apart_from_its_second_user_agent() {
 #[tokio::test]
 async fn another_programs_client_sends_the_same_bodies_with_its_own_user_agent() {
     let server = Server::start(|_, _| Reply::json(200, DONE)).await;
-    let ours = identity::connect(&configuration(&server.url, &[])).await.unwrap().cloud_control;
+    let ours = connect(&configuration(&server.url, &[])).unwrap().cloud_control;
     let other = aws_sdk_cloudcontrol::Config::builder()
         .behavior_version_latest()
         .endpoint_url(&server.url)
         .region(Region::new("eu-west-1"))
         .credentials_provider(Credentials::new("test", "test", None, None, "test"))
-        .http_client(identity::http::client());
+        .http_client(ours.config().http_client().unwrap());
     for client in [ours, Client::from_conf(other.build())] {
         let (api, identifier) = (SdkApi::new(client, Some("r".to_owned())), "i");
         for mutation in [

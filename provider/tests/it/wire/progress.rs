@@ -2,8 +2,10 @@
 
 use std::time::Duration;
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl, CreateFailure, Operation};
 use provider::diagnostics::redact::Secrets;
+use provider::state::outline::Outline;
 use serde_json::json;
 use value::Value;
 
@@ -12,7 +14,7 @@ use super::script::{Harness, URN, operation};
 const HOUR: Duration = Duration::from_secs(3600);
 
 async fn create(harness: &Harness) {
-    harness.client.create(&operation(HOUR), &json!({"QueueName": "q"})).await.unwrap();
+    harness.client.create(&operation(HOUR), &json!({"QueueName": "q"}), &Outline::default()).await.0.unwrap();
 }
 
 #[tokio::test(start_paused = true)]
@@ -51,7 +53,7 @@ async fn progress_redacts_secrets() {
                       status SUCCESS@q-1\nget {}";
         let harness = Harness::new(script, 25);
         let operation = Operation { secrets, ..operation(HOUR) };
-        harness.client.create(&operation, &json!({})).await.unwrap();
+        harness.client.create(&operation, &json!({}), &Outline::default()).await.0.unwrap();
         assert_eq!(harness.notices(), [expected]);
     }
 }
@@ -64,7 +66,11 @@ async fn delete_reports_progress() {
         let script = "delete IN_PROGRESS+4\nstatus IN_PROGRESS+8#emptying hunter22\nstatus IN_PROGRESS+1#emptying hunter22\n\
                       status SUCCESS";
         let harness = Harness::new(script, 25);
-        harness.client.delete(&Operation { secrets, ..operation(HOUR) }, "q-1").await.unwrap();
+        harness
+            .client
+            .delete(&Operation { secrets, ..operation(HOUR) }, "q-1", RecordedCreate::default())
+            .await
+            .unwrap();
         assert_eq!(harness.notices(), [expected]);
     }
 }
@@ -116,7 +122,7 @@ async fn a_deletion_is_verified_on_demand() {
         (true, "delete !ResourceNotFoundException", &[]),
     ] {
         let harness = Harness::new(script, 25).verifying_deletes(verify);
-        harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+        harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await.unwrap();
         assert_eq!(harness.notices(), notices, "{script:?}");
         harness.calls();
     }
@@ -128,7 +134,7 @@ async fn access_denied_is_retried_after_creating_a_role() {
         "create IN_PROGRESS\nstatus FAILED/AccessDenied+40#the role is not authorized to perform: sqs:SendMessage";
     // Without a new role, the denial is final.
     let harness = Harness::new(denied, 25);
-    match harness.client.create(&operation(HOUR), &json!({})).await {
+    match harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0 {
         Err(CreateFailure::Nothing(error)) => assert!(error.message.contains("not authorized"), "{error}"),
         other => panic!("{other:?}"),
     }
@@ -137,9 +143,9 @@ async fn access_denied_is_retried_after_creating_a_role() {
     for (pause, retried) in [(30, true), (130, false)] {
         let again = if retried { "create SUCCESS@q-1\nget {}" } else { "" };
         let harness = Harness::new(&format!("create SUCCESS@r\nget {{}}\n{denied}\n{again}"), 25);
-        harness.client.create(&role, &json!({})).await.unwrap();
+        harness.client.create(&role, &json!({}), &Outline::default()).await.0.unwrap();
         tokio::time::sleep(Duration::from_secs(pause)).await;
-        let outcome = harness.client.create(&operation(HOUR), &json!({})).await;
+        let outcome = harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0;
         assert_eq!(outcome.is_ok(), retried, "{pause} s after the role");
         harness.calls();
     }

@@ -4,7 +4,8 @@ use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
@@ -23,7 +24,7 @@ async fn deleted(types: &[&'static str]) -> Vec<&'static str> {
     })
     .await;
     let wire = |json: Json| Some(encode(&props(json), EncodeOptions::KEEP));
-    let catalog = Catalog { resource: generated::resource, package_schema: b"" };
+    let catalog = Catalog { resource: generated::resource, ..Catalog::EMPTY };
     let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
     let args = wire(json!({
         "region": "us-east-1", "accessKey": "AK", "secretKey": "SK", "skipCredentialsValidation": "true",

@@ -10,7 +10,9 @@ use provider::aws::cloud_control::client::Client;
 use provider::aws::cloud_control::event::{Event, Status};
 use provider::aws::cloud_control::failure::Location;
 use provider::aws::cloud_control::notices::{NoticeKind, Notices};
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl as _, CloudErrorKind, CreateFailure};
+use provider::state::outline::Outline;
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
@@ -204,7 +206,7 @@ async fn invariants_9_and_10_hold_for_random_responses() {
 
         // Everything that the user or the engine sees, which must include each identifier.
         let kept = match service.below(3) {
-            0 => match client.create(&operation, &json!({"QueueName": "q"})).await {
+            0 => match client.create(&operation, &json!({"QueueName": "q"}), &Outline::default()).await.0 {
                 Ok(created) => created.identifier,
                 Err(CreateFailure::Partial { identifier, error, .. }) => format!("{identifier}\n{}", error.message),
                 Err(CreateFailure::Nothing(error)) => format!("{}\n{:?}", error.message, error.existing),
@@ -215,7 +217,7 @@ async fn invariants_9_and_10_hold_for_random_responses() {
                 "made-1-by-the-service".to_owned()
             }
             _ => {
-                let _ = client.delete(&operation, "made-1-by-the-service").await;
+                let _ = client.delete(&operation, "made-1-by-the-service", RecordedCreate::default()).await;
                 "made-1-by-the-service".to_owned()
             }
         };

@@ -1,6 +1,5 @@
 //! The identifier that a read records.
 
-#[cfg(feature = "embedded")]
 mod lookalikes;
 
 use protocol::pulumirpc as pb;

@@ -8,7 +8,8 @@ use protocol::pulumirpc as pb;
 use protocol::pulumirpc::check_request::AutonamingOptions;
 use protocol::pulumirpc::check_request::autonaming_options::Mode;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tempfile::TempDir;
 use tokio_util::sync::CancellationToken;
@@ -46,7 +47,7 @@ fn find(token: &str) -> Option<Resource> {
 }
 
 async fn provider(url: &str) -> Provider {
-    let catalog = Catalog { resource: find, package_schema: b"" };
+    let catalog = Catalog { resource: find, ..Catalog::EMPTY };
     let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), variable);
     provider.configure(configure(url, json!({}))).await.unwrap();
     provider

@@ -9,8 +9,10 @@ mod turns;
 
 use std::time::Duration;
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl as _, Operation};
 use provider::lifecycle::CreateRequest;
+use provider::state::outline::Outline;
 use serde_json::json;
 
 use super::models;
@@ -27,7 +29,7 @@ async fn create_with_short_handler(script: &str, timeout: Option<Duration>) -> (
     let mut harness = Harness::new(script, 25);
     harness.client = harness.client.with_types(|_| Some(resource()));
     let urn = value::Urn::parse(URN).unwrap();
-    let request = CreateRequest { urn, properties: value::Map::new(), timeout, reads_first: true, preview: false };
+    let request = CreateRequest { urn, properties: value::Map::new(), timeout, preview: false };
     let outcome = lifecycle::create(resource(), request, &harness.client).await;
     harness.calls();
     (outcome.map_or_else(|error| error.to_string(), |created| created.id), harness.seconds().round())
@@ -60,12 +62,20 @@ async fn resource_conflicts_are_retried_for_a_short_time() {
             25,
         );
         harness.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
-        harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+        harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await.unwrap();
         assert_eq!(harness.distinct_tokens(), 4);
     }
     let harness =
         Harness::new(&("delete IN_PROGRESS\nstatus FAILED/ResourceConflict+10#busy\n".repeat(7) + "get {}"), 25);
-    assert!(harness.client.delete(&operation(HOUR), "q-1").await.unwrap_err().message.contains("busy"));
+    assert!(
+        harness
+            .client
+            .delete(&operation(HOUR), "q-1", RecordedCreate::default())
+            .await
+            .unwrap_err()
+            .message
+            .contains("busy")
+    );
     harness.calls();
 }
 
@@ -73,7 +83,8 @@ async fn resource_conflicts_are_retried_for_a_short_time() {
 async fn a_repeated_internal_failure_is_reported_after_four_attempts() {
     let harness =
         Harness::new(&"create IN_PROGRESS\nstatus FAILED/InternalFailure#boom (Status Code: 500)\n".repeat(4), 25);
-    let error = harness.client.create(&operation(HOUR), &json!({})).await.unwrap_err().to_string();
+    let error =
+        harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0.unwrap_err().to_string();
     assert!(error.contains("boom") && error.contains("request token: r-1"), "{error}");
     assert!(harness.seconds() < 20.0);
     harness.calls();
@@ -97,9 +108,18 @@ async fn a_failure_that_involves_a_new_role_is_retried_in_any_wording() {
         let retry = if retried { "create SUCCESS@q-1\nget {}" } else { "" };
         let script = format!("create SUCCESS@infra\nget {{}}\ncreate IN_PROGRESS\nstatus FAILED/{failure}\n{retry}");
         let harness = Harness::new(&script, 25);
-        harness.client.create(&Operation { type_name: "AWS::IAM::Role", ..operation(HOUR) }, &json!({})).await.unwrap();
+        harness
+            .client
+            .create(&Operation { type_name: "AWS::IAM::Role", ..operation(HOUR) }, &json!({}), &Outline::default())
+            .await
+            .0
+            .unwrap();
         tokio::time::sleep(Duration::from_secs(age)).await;
-        assert_eq!(harness.client.create(&operation(HOUR), &json!({"Role": role})).await.is_ok(), retried, "{failure}");
+        assert_eq!(
+            harness.client.create(&operation(HOUR), &json!({"Role": role}), &Outline::default()).await.0.is_ok(),
+            retried,
+            "{failure}"
+        );
         harness.calls();
     }
 }
@@ -107,9 +127,9 @@ async fn a_failure_that_involves_a_new_role_is_retried_in_any_wording() {
 /// Deletes the attachment, waits for `age` seconds, and deletes the gateway. Returns whether that succeeded.
 async fn delete_after_a_neighbor(script: &str, age: u64) -> (bool, f64) {
     let harness = Harness::new(&format!("delete SUCCESS\n{script}"), 25);
-    harness.client.delete(&operation(HOUR), "tgw-attach-1").await.unwrap();
+    harness.client.delete(&operation(HOUR), "tgw-attach-1", RecordedCreate::default()).await.unwrap();
     tokio::time::sleep(Duration::from_secs(age)).await;
-    let is_deleted = harness.client.delete(&operation(HOUR), "tgw-1").await.is_ok();
+    let is_deleted = harness.client.delete(&operation(HOUR), "tgw-1", RecordedCreate::default()).await.is_ok();
     harness.calls();
     (is_deleted, harness.seconds().round())
 }
@@ -150,8 +170,9 @@ async fn a_create_is_retried_while_aws_does_not_see_a_new_neighbor() {
             &format!("create SUCCESS@subnet-1\nget {{}}\ncreate IN_PROGRESS\nstatus FAILED/{failure}\n{retry}"),
             25,
         );
-        harness.client.create(&operation(HOUR), &json!({})).await.unwrap();
-        let created = harness.client.create(&operation(HOUR), &json!({"SubnetId": subnet})).await;
+        harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0.unwrap();
+        let created =
+            harness.client.create(&operation(HOUR), &json!({"SubnetId": subnet}), &Outline::default()).await.0;
         assert_eq!(created.is_ok(), retried, "{failure}");
         harness.calls();
     }
@@ -166,8 +187,12 @@ async fn a_replacement_is_retried_while_aws_still_sees_the_old_resource() {
     ] {
         let retry = if retried { "create SUCCESS@q-1\nget {}" } else { "" };
         let harness = Harness::new(&format!("delete SUCCESS\ncreate IN_PROGRESS\nstatus {failure}\n{retry}"), 25);
-        harness.client.delete(&operation(HOUR), "https://sqs.example/111122223333/orders").await.unwrap();
-        let created = harness.client.create(&operation(HOUR), &json!({"QueueName": name})).await;
+        harness
+            .client
+            .delete(&operation(HOUR), "https://sqs.example/111122223333/orders", RecordedCreate::default())
+            .await
+            .unwrap();
+        let created = harness.client.create(&operation(HOUR), &json!({"QueueName": name}), &Outline::default()).await.0;
         assert_eq!(created.is_ok(), retried, "{failure}");
         assert!(!harness.notices().join("\n").contains("left"), "{:?}", harness.notices());
         harness.calls();

@@ -9,7 +9,8 @@ use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
@@ -46,7 +47,7 @@ fn provider(file: &Path) -> Provider {
     FILE.set(Some(file.to_str().unwrap().to_owned()));
     let variables =
         |name: &str| (name == "PULUMI_AWS_NATIVE_RPC_LOG").then(|| FILE.with_borrow(Clone::clone)).flatten();
-    let catalog = Catalog { resource: find, package_schema: b"" };
+    let catalog = Catalog { resource: find, ..Catalog::EMPTY };
     Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), variables)
 }
 

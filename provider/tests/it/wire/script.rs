@@ -12,6 +12,7 @@ use provider::aws::cloud_control::failure::Location;
 use provider::aws::cloud_control::notices::{NoticeKind, Notices, Once};
 use provider::aws::cloud_control::{CloudErrorKind, Operation};
 use provider::aws::journal::{Journal, Place};
+use provider::aws::records::RunRecords;
 use provider::diagnostics::redact::Secrets;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
@@ -26,7 +27,7 @@ pub struct Harness {
     pub cancellation: CancellationToken,
     log: Arc<Log>,
     started: Instant,
-    journal: Option<Arc<Journal>>,
+    pub records: Arc<RunRecords>,
 }
 
 #[derive(Default)]
@@ -62,15 +63,16 @@ impl Harness {
 
     /// Uses a journal in `folder`.
     pub fn with_journal(script: &str, folder: &std::path::Path) -> Self {
-        let journal = Journal::open(Some(folder.to_owned()), &Place::default(), || Duration::from_secs(1_000_000));
-        Self::new(script, 25).keeping(Arc::new(journal))
+        Self::of_stack(script, folder, None)
     }
 
     /// [`Self::with_journal`] for a stack whose provider resource has this id.
     pub fn of_stack(script: &str, folder: &std::path::Path, provider: Option<&str>) -> Self {
         let place = Place { provider: provider.map(str::to_owned), ..Place::default() };
-        let journal = Journal::open(Some(folder.to_owned()), &place, || Duration::from_secs(1_000_000));
-        Self::new(script, 25).keeping(Arc::new(journal))
+        let records =
+            Arc::new(RunRecords::open(Some(folder.to_owned()), &place, &place, || Duration::from_secs(1_000_000)));
+        let harness = Self::new(script, 25);
+        Self { client: harness.client.with_records(records.clone()), records, ..harness }
     }
 
     /// Sets whether the client verifies deletes.
@@ -85,14 +87,8 @@ impl Harness {
         self
     }
 
-    fn keeping(mut self, journal: Arc<Journal>) -> Self {
-        self.client = self.client.with_journal(journal.clone());
-        self.journal = Some(journal);
-        self
-    }
-
     pub fn journal(&self) -> &Journal {
-        self.journal.as_deref().unwrap()
+        &self.records.journal
     }
 
     /// Uses an engine that never acknowledges log messages.
@@ -116,7 +112,7 @@ impl Harness {
             cancellation.clone(),
             max_attempts,
         );
-        Self { client, cancellation, log, started: Instant::now(), journal: None }
+        Self { client, cancellation, log, started: Instant::now(), records: Arc::default() }
     }
 
     /// Returns the calls so far and asserts that the script is exhausted.

@@ -7,7 +7,8 @@ use protocol::codec::{DecodeOptions, EncodeOptions, decode, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 use tonic::{Code, Request, Status};
@@ -41,7 +42,7 @@ fn find(token: &str) -> Option<Resource> {
 }
 
 pub fn provider() -> Provider {
-    let catalog = Catalog { resource: find, package_schema: b"" };
+    let catalog = Catalog { resource: find, ..Catalog::EMPTY };
     Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
 }
 
@@ -255,7 +256,7 @@ async fn cancel_stops_waiting_for_an_unresponsive_engine() {
     // Connections succeed but never get a response.
     let engine = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = engine.local_addr().unwrap().to_string();
-    let catalog = Catalog { resource: find, package_schema: b"" };
+    let catalog = Catalog { resource: find, ..Catalog::EMPTY };
     let provider = Provider::new(catalog, EngineClient::attached(&address), &CancellationToken::new(), |_| None);
     let provider = std::sync::Arc::new(provider);
     let news = structure(json!({"name": "q", "sizes": ["a", "b", "c", "d"]}));

@@ -8,7 +8,8 @@ use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::diff_response::DiffChanges;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::{Code, Request, Status};
@@ -39,7 +40,7 @@ fn plain(bytes: &Option<bytes::Bytes>) -> Json {
 
 /// Configures a provider with typed arguments or string variables.
 async fn configured(keys: Json, as_text: bool) -> Result<Provider, Status> {
-    let catalog = Catalog { resource: find, package_schema: b"" };
+    let catalog = Catalog { resource: find, ..Catalog::EMPTY };
     let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
     let mut args =
         json!({ "region": "us-east-1", "accessKey": "AK", "secretKey": "SK", "skipCredentialsValidation": "true" });

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use provider::aws::cloud_control::CloudControl as _;
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::lifecycle::UpdateRequest;
 
 use super::models;
@@ -46,7 +47,6 @@ async fn custom_timeout_covers_the_whole_operation() {
             old_inputs: Some(named("a")),
             ignore_changes: Vec::new(),
             timeout: Some(limit),
-            reads_first: true,
             preview: false,
         };
         let text = update(thing, request, &harness.client).await.unwrap_err().to_string();
@@ -61,7 +61,7 @@ async fn custom_timeout_covers_the_whole_operation() {
         ("delete IN_PROGRESS\nstatus FAILED/Throttling+60#no\nget {}", "failed with \"Throttling\": no"),
     ] {
         let harness = Harness::new(script, 25);
-        let error = harness.client.delete(&operation(limit), "q-1").await.unwrap_err();
+        let error = harness.client.delete(&operation(limit), "q-1", RecordedCreate::default()).await.unwrap_err();
         assert!(first_line(&error.message).contains(expected), "script {script:?}: {error}");
         assert!(harness.seconds() < 3.0, "script {script:?}: took {} s", harness.seconds());
         harness.calls();

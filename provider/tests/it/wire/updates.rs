@@ -4,8 +4,9 @@ use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
+use provider::catalog::Catalog;
 use provider::lifecycle::DiffRequest;
-use provider::rpc::{Catalog, Knowledge, Provider};
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
@@ -48,9 +49,8 @@ impl Edit {
         })
         .await;
         let schema = |name: &str| cfn::bundle::Bundle::open(generated::RESOURCE_SCHEMAS_ZST).ok()?.read(name).ok()?;
-        let catalog = Catalog { resource: generated::resource, package_schema: b"" };
-        let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
-            .with_knowledge(Knowledge { schema, ..Knowledge::NONE });
+        let catalog = Catalog { resource: generated::resource, schema, ..Catalog::EMPTY };
+        let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
         provider.configure(configure(&server.url, json!({}))).await.unwrap();
         let request = pb::UpdateRequest {
             urn: format!("urn:pulumi:dev::p::{}::r", self.token),

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl, CloudErrorKind, CreateFailure};
+use provider::state::outline::Outline;
 use serde_json::json;
 
 use super::script::{Harness, operation};
@@ -11,7 +13,7 @@ const HOUR: Duration = Duration::from_secs(3600);
 
 /// Runs a create and summarizes the result.
 async fn create(harness: &Harness, deadline: Duration) -> String {
-    match harness.client.create(&operation(deadline), &json!({"QueueName": "q"})).await {
+    match harness.client.create(&operation(deadline), &json!({"QueueName": "q"}), &Outline::default()).await.0 {
         Ok(created) => format!("created {} {}", created.identifier, created.model),
         Err(CreateFailure::Nothing(error)) => format!("nothing: {}", first_line(&error.message)),
         Err(CreateFailure::Partial { identifier, model, error }) => {
@@ -189,7 +191,7 @@ async fn transient_failure_is_retried_unless_a_resource_was_created() {
             (format!("delete IN_PROGRESS\nstatus FAILED/{failure}\ndelete !AccessDeniedException\nget {{}}"), false),
         ] {
             let harness = Harness::new(&script, 25);
-            let found = harness.client.delete(&operation(HOUR), "q-1").await;
+            let found = harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await;
             assert_eq!(found.is_ok(), expected, "script {script:?}");
             assert_eq!(harness.distinct_tokens(), 2, "script {script:?}");
             harness.calls();
@@ -246,11 +248,17 @@ async fn cleanup_after_the_deadline_shares_one_timeout() {
     ] {
         let harness = Harness::new(script, 25);
         let message = match script.split(' ').next().unwrap() {
-            "create" => match harness.client.create(&deadline, &json!({"QueueName": "q"})).await.unwrap_err() {
+            "create" => match harness
+                .client
+                .create(&deadline, &json!({"QueueName": "q"}), &Outline::default())
+                .await
+                .0
+                .unwrap_err()
+            {
                 CreateFailure::Nothing(error) | CreateFailure::Partial { error, .. } => error.message,
             },
             "update" => harness.client.update(&deadline, "q", &json!([])).await.unwrap_err().error.message,
-            _ => harness.client.delete(&deadline, "q").await.unwrap_err().message,
+            _ => harness.client.delete(&deadline, "q", RecordedCreate::default()).await.unwrap_err().message,
         };
         assert!(message.contains("did not finish within 2 s"), "script {script:?}: {message}");
         assert!((harness.seconds() - ends_at).abs() < 0.1, "script {script:?}: {} s", harness.seconds());
@@ -355,11 +363,13 @@ async fn failure_reports_whether_a_resource_may_remain() {
     ] {
         let harness = Harness::new(script, 25);
         let error = match script.split(' ').next().unwrap() {
-            "create" => match harness.client.create(&operation(HOUR), &json!({"QueueName": "q"})).await {
-                Err(CreateFailure::Nothing(error)) => error,
-                other => panic!("script {script:?}: {other:?}"),
-            },
-            "delete" => harness.client.delete(&operation(HOUR), "q").await.unwrap_err(),
+            "create" => {
+                match harness.client.create(&operation(HOUR), &json!({"QueueName": "q"}), &Outline::default()).await.0 {
+                    Err(CreateFailure::Nothing(error)) => error,
+                    other => panic!("script {script:?}: {other:?}"),
+                }
+            }
+            "delete" => harness.client.delete(&operation(HOUR), "q", RecordedCreate::default()).await.unwrap_err(),
             "update" => harness.client.update(&operation(HOUR), "q", &json!([])).await.unwrap_err().error,
             _ => harness.client.read(&operation(HOUR), "q").await.unwrap_err(),
         };

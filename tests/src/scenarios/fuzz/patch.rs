@@ -4,12 +4,14 @@ use std::pin::pin;
 use std::sync::{LazyLock, Mutex, PoisonError};
 use std::task::{Context, Poll, Waker};
 
+use provider::aws::cloud_control::tracking::{Receipt, RecordedCreate};
 use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure, Created, Operation, UpdateFailure};
 use provider::change::patch::verify;
 use provider::inputs::validate::Schemas;
 use provider::lifecycle::{Code, Failure, Lifecycle, UpdateRequest};
 use provider::model::convert::to_cfn;
 use provider::model::place::Object;
+use provider::state::outline::Outline;
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
@@ -25,7 +27,8 @@ pub fn run(data: &[u8]) -> u64 {
     let (old, new) = (inputs(&old), inputs(&new));
     let model = documents.next().map_or_else(|| to_cfn(&old, Object::of(resource)), Ok);
     let Ok(model) = model else { return 1 };
-    let Ok(olds) = provider::state::outputs(resource, &model, &old) else { return 1 };
+    let Ok(live) = provider::model::convert::from_cfn(&model, resource.properties()) else { return 1 };
+    let olds = provider::state::outputs(resource, live, old.clone());
     let Ok(urn) = Urn::new("dev", "fuzz", None, thing::TOKEN, "thing") else { return 0 };
     let request = UpdateRequest {
         id: "thing".to_owned(),
@@ -35,7 +38,6 @@ pub fn run(data: &[u8]) -> u64 {
         old_inputs: None,
         ignore_changes: Vec::new(),
         timeout: None,
-        reads_first: false,
         preview: false,
     };
     let cloud = Recorder { model, operations: Mutex::default() };
@@ -81,11 +83,11 @@ impl CloudControl for Recorder {
         Ok(applied.unwrap_or_default())
     }
 
-    async fn create(&self, _: &Operation<'_>, _: &Json) -> Result<Created, CreateFailure> {
+    async fn create(&self, _: &Operation<'_>, _: &Json, _: &Outline) -> (Result<Created, CreateFailure>, Receipt) {
         unreachable!("an update creates nothing")
     }
 
-    async fn delete(&self, _: &Operation<'_>, _: &str) -> Result<(), CloudError> {
+    async fn delete(&self, _: &Operation<'_>, _: &str, _: RecordedCreate<'_>) -> Result<(), CloudError> {
         unreachable!("an update deletes nothing")
     }
 

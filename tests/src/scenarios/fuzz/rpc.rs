@@ -7,8 +7,9 @@ use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
+use provider::catalog::Catalog;
 use provider::model::convert::from_cfn;
-use provider::rpc::{Catalog, Knowledge, Provider};
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio::runtime::Runtime;
 use tokio_util::sync::CancellationToken;
@@ -35,9 +36,8 @@ fn harness() -> Option<&'static Harness> {
             let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().ok()?;
             let service =
                 Endpoint::start(Reply::Says(200, "application/x-amz-json-1.0", SUCCESS_RESPONSE.to_owned())).ok()?;
-            let catalog = Catalog { resource: thing::find, package_schema: b"" };
+            let catalog = Catalog { resource: thing::find, schema: thing::schema, ..Catalog::EMPTY };
             let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
-            let provider = provider.with_knowledge(Knowledge { schema: thing::schema, ..Knowledge::NONE });
             let args = json!({
                 "defaultTags": {"tags": {"env": "dev", "owner": "us"}},
                 "ignoreTags": {"keys": ["owner"], "keyPrefixes": ["cost:"]},

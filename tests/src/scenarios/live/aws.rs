@@ -56,9 +56,9 @@ impl Aws {
     /// Resolves credentials and endpoints as the provider does. Sends no request.
     pub fn connect(runtime: Runtime, region: &str) -> Result<Self> {
         let settings = Map::from_iter([("region".to_owned(), region.into())]);
-        let configuration = provider::config::read(&settings, &Default::default(), &super::variable)?;
+        let configuration = provider::config::read(&settings, &Default::default(), None, &super::variable)?;
         let mut warnings = Vec::new();
-        let session = runtime.block_on(async { identity::connect_with_warnings(&configuration, &mut warnings) })?;
+        let session = runtime.block_on(async { identity::connect(&configuration, &super::variable, &mut warnings) })?;
         for warning in warnings {
             writeln!(std::io::stderr(), "warning: {warning}")?;
         }

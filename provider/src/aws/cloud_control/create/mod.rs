@@ -34,7 +34,7 @@ pub(super) struct Creator<'a, A> {
     desired: &'a Json,
     document: String,
     /// The outline of the inputs, for the journal. `None` if the caller does not store the receipt.
-    sent: Option<&'a Outline>,
+    sent: &'a Outline,
     started: Instant,
     deadline: Instant,
     name: NameCheck,
@@ -46,7 +46,7 @@ impl<'a, A: Api> Creator<'a, A> {
         client: &'a Client<A>,
         operation: &'a Operation<'a>,
         desired: &'a Json,
-        sent: Option<&'a Outline>,
+        sent: &'a Outline,
     ) -> Self {
         let started = Instant::now();
         Self {
@@ -67,7 +67,7 @@ impl<'a, A: Api> Creator<'a, A> {
         if let Ok(Created { identifier, .. }) | Err(CreateFailure::Partial { identifier, .. }) = &outcome {
             client.new_roles.record(self.operation.type_name, identifier, self.desired);
             client.neighbors.created(identifier);
-            if client.journal.claims.is_deployment() {
+            if client.records.claims.is_deployment() {
                 self.note_overwriting(identifier).await;
                 client.forget_deleted_creates(self.operation).await;
             }
@@ -124,8 +124,7 @@ impl<'a, A: Api> Creator<'a, A> {
             let Some(outcome) = self.request(resumed.take()).await else { continue };
             // Both requests may have the same name, so the resource that a failure leaves can be the earlier one's.
             if self.receipt.creation != Creation::Unread {
-                self.receipt.earlier_inputs =
-                    unresolved_inputs.zip(self.sent).map(|(earlier, sent)| earlier.union(sent));
+                self.receipt.earlier_inputs = unresolved_inputs.map(|earlier| earlier.union(self.sent));
             }
             return outcome;
         }
@@ -145,7 +144,7 @@ impl<'a, A: Api> Creator<'a, A> {
     /// Sends or resumes a request. Returns `None` if a resumed one is of no use.
     async fn request(&mut self, entry: Option<Entry>) -> Option<Result<Created, CreateFailure>> {
         let (client, operation) = (self.client, &self.operation.since(self.started));
-        let sent = self.sent.filter(|_| client.journal.is_on()).map(Outline::to_json);
+        let sent = client.records.journal.is_on().then(|| self.sent.to_json());
         let submission = Submission::of_create(entry.clone(), sent, self.name.clone());
         let Finished { event, resumed } =
             match client.run(operation, Mutation::Create { desired: &self.document }, submission).await {
@@ -159,7 +158,7 @@ impl<'a, A: Api> Creator<'a, A> {
             // The journal entry stays open, because a new request could create a duplicate.
             let mut error =
                 context.other(CloudErrorKind::Malformed, "received nil identifier while awaiting completion");
-            error.kept = client.journal.can_resume(operation.urn);
+            error.kept = client.records.journal.can_resume(operation.urn);
             return Some(Err(CreateFailure::Nothing(error)));
         };
         context.identifier = Some(&identifier);
@@ -169,7 +168,7 @@ impl<'a, A: Api> Creator<'a, A> {
             Err(failure) => Err(CreateFailure::Partial { identifier, model: None, error: failure.error }),
         };
         self.receipt = Receipt { creation: Creation::Unread, resumed, ..Receipt::default() };
-        client.journal.end(operation.urn, Outcome::Made { picked_up: resumed });
+        client.records.journal.end(operation.urn, Outcome::Made { picked_up: resumed });
         Some(outcome)
     }
 
@@ -206,7 +205,7 @@ impl<'a, A: Api> Creator<'a, A> {
             is_resumed: resumed,
             is_interrupted: client.cancellation.is_cancelled(),
             // After a signal, the engine may be gone before it receives the state.
-            is_request_stored: self.sent.is_some() && open_request.is_some() && !client.shutdown.is_cancelled(),
+            is_request_stored: open_request.is_some() && !client.shutdown.is_cancelled(),
         };
 
         match verdict(facts) {
@@ -215,8 +214,8 @@ impl<'a, A: Api> Creator<'a, A> {
                 // A later run cannot follow a request without its token.
                 let creation = if open_request.is_some() { creation } else { Creation::Failed };
                 self.receipt = Receipt { creation, open_request, resumed, ..Receipt::default() };
-                client.journal.note(urn, None, Some(&identifier));
-                client.journal.end(urn, journal);
+                client.records.journal.note(urn, None, Some(&identifier));
+                client.records.journal.end(urn, journal);
                 Some(CreateFailure::Partial { identifier, model, error })
             }
             Verdict::Report { journal, note } => {
@@ -226,8 +225,8 @@ impl<'a, A: Api> Creator<'a, A> {
                 }
                 error.existing = note.may_exist().then(|| identifier.into());
                 error.accepted = may_have_orphans || (error.accepted && note.may_have_effects(ending));
-                error.kept = journal == Outcome::Open && client.journal.can_resume(urn);
-                client.journal.end(urn, journal);
+                error.kept = journal == Outcome::Open && client.records.journal.can_resume(urn);
+                client.records.journal.end(urn, journal);
                 Some(CreateFailure::Nothing(error))
             }
         }

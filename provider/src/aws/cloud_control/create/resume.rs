@@ -55,13 +55,13 @@ impl<A: Api> Client<A> {
         document: &str,
         deadline: Instant,
     ) -> EarlierCreate {
-        if let Some(entry) = self.journal.entry_of_other_provider(operation.urn) {
+        if let Some(entry) = self.records.journal.entry_of_other_provider(operation.urn) {
             self.warn(operation.urn, &decide::other_provider_warning(&entry)).await;
         }
 
-        let entry = self.journal.unfinished(operation.urn);
+        let entry = self.records.journal.unfinished(operation.urn);
         let account = self.location.account.as_deref();
-        match decide::resume(entry, operation.type_name, account, document, self.journal.now()) {
+        match decide::resume(entry, operation.type_name, account, document, self.records.journal.now()) {
             Resume::Fresh => EarlierCreate::Nothing,
             Resume::SameRequest(entry) => {
                 let deadline = Instant::now() + BEST_EFFORT_TIMEOUT;
@@ -110,7 +110,7 @@ impl<A: Api> Client<A> {
         if let Err(interrupt) = result {
             let mut error = interrupted(&context, interrupt, started.elapsed(), Some(event.status.name()));
             error.accepted = true;
-            error.kept = self.journal.can_resume(operation.urn);
+            error.kept = self.records.journal.can_resume(operation.urn);
             return Ok(CreateFailure::Nothing(error));
         }
 
@@ -119,8 +119,8 @@ impl<A: Api> Client<A> {
         {
             let mut error = context.other(CloudErrorKind::MadeBefore, decide::different_inputs_error(entry));
             error.accepted = true;
-            self.journal.note(operation.urn, None, Some(identifier));
-            self.journal.end(operation.urn, Outcome::Made { picked_up: true });
+            self.records.journal.note(operation.urn, None, Some(identifier));
+            self.records.journal.end(operation.urn, Outcome::Made { picked_up: true });
             return Ok(CreateFailure::Partial { identifier: identifier.to_owned(), model: Some(model), error });
         }
         Err(Some(event.clone()))
@@ -129,9 +129,9 @@ impl<A: Api> Client<A> {
     /// Drops the earlier answered creates of this URN whose resources are gone, so that the run does not report them.
     /// The engine sends no Delete for a resource that goes with another, as under `deletedWith`.
     pub(super) async fn forget_deleted_creates(&self, operation: &Operation<'_>) {
-        for identifier in self.journal.answered_earlier(operation.urn) {
+        for identifier in self.records.journal.answered_earlier(operation.urn) {
             if self.read_once(operation, &identifier).await == Ok(None) {
-                self.journal.confirm(operation.urn, &identifier);
+                self.records.journal.confirm(operation.urn, &identifier);
             }
         }
     }
@@ -139,11 +139,11 @@ impl<A: Api> Client<A> {
     /// Repeats that at the end of a run, because a replacement that creates first deletes the other resource later.
     /// The run's operations are canceled by then, so the caller limits the time.
     pub(crate) async fn forget_creates_deleted_since(&self) {
-        for Entry { urn, type_name, identifier, .. } in self.journal.unrecorded() {
+        for Entry { urn, type_name, identifier, .. } in self.records.journal.unrecorded() {
             if let Some(identifier) = identifier
                 && self.get(&type_name, &identifier).await.is_err_and(|error| error.is_gone())
             {
-                self.journal.confirm(&urn, &identifier);
+                self.records.journal.confirm(&urn, &identifier);
             }
         }
     }
@@ -176,7 +176,7 @@ impl<A: Api> Client<A> {
             None if has_ended => return,
             None => false,
         };
-        let warning = decide::unresumable_warning(&self.journal.flags, entry, identifier.as_deref(), exists);
+        let warning = decide::unresumable_warning(&self.records.flags, entry, identifier.as_deref(), exists);
         self.warn(operation.urn, &warning).await;
     }
 }

@@ -22,10 +22,10 @@ use super::error::CloudErrorKind;
 use super::event::Event;
 use super::failure::NO_REASON;
 use super::salvage;
+use crate::aws::causes::causes;
+use crate::aws::http::guard::{self, RejectedResponse};
 use crate::aws::identity::MissingCredentials;
-use crate::aws::identity::causes::causes;
 use crate::aws::identity::codes::Kind;
-use crate::aws::identity::http::{self, RejectedResponse};
 use crate::aws::identity::is_transient_status;
 use crate::aws::identity::rejection;
 use event::{event_of, request_id_of, with_default_status};
@@ -274,7 +274,7 @@ fn transport_error(error: &(dyn StdError + 'static)) -> (CloudErrorKind, String,
         let transient = matches!(response, RejectedResponse::Html { status } if is_transient_status(*status));
         return (CloudErrorKind::Malformed, response.to_string(), transient);
     }
-    (CloudErrorKind::Unreachable, http::describe_transport_error(error), true)
+    (CloudErrorKind::Unreachable, guard::describe_transport_error(error), true)
 }
 
 /// An error code without namespace and without what some services append after a colon.

@@ -9,7 +9,7 @@ use tokio::net::{TcpListener, TcpSocket};
 use tokio::time::{Instant, sleep};
 
 use super::*;
-use crate::aws::identity::connect_with;
+use crate::aws::identity::connect;
 use crate::config;
 
 const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/resolution");
@@ -78,9 +78,8 @@ async fn account(proxy: &str) -> (String, u64) {
         ("endpoints", r#"{"sts":"https://aws.test"}"#),
     ];
     let settings = BTreeMap::from(settings.map(|(key, value)| (key.to_owned(), value.to_owned())));
-    let configuration = config::read(&value::Map::new(), &settings, &environment).unwrap();
-    let connection = config::Connection::read(&value::Map::new(), &settings).unwrap();
-    let session = connect_with(&configuration, &connection, &environment, &mut Vec::new()).unwrap();
+    let configuration = config::read(&value::Map::new(), &settings, None, &environment).unwrap();
+    let session = connect(&configuration, &environment, &mut Vec::new()).unwrap();
     // The clock jumps to the next timer even while a socket has data, so a timer must always be near.
     let ticker = tokio::spawn(async {
         loop {

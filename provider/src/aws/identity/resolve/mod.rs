@@ -78,7 +78,9 @@ impl<'a> Resolver<'a> {
     pub(super) fn region(&self, configured: Option<&str>) -> Result<String, IdentityError> {
         match configured.map(str::to_owned).or_else(|| Some(self.fallback_region()?.1)) {
             Some(region) => Ok(region),
-            None if self.profiles.problems.is_empty() => Err(ConfigError::MissingRegion.into()),
+            None if self.profiles.problems.is_empty() => {
+                Err(ConfigError::MissingRegion { cause: self.missing_region_cause() }.into())
+            }
             None => Err(IdentityError::Profile(MissingCredentials::new(
                 format!("found no region in {}", self.profiles.describe()),
                 "correct the file, or set `aws-native:region`",
@@ -87,7 +89,7 @@ impl<'a> Resolver<'a> {
     }
 
     /// Explains why [`Self::fallback_region`] finds nothing.
-    pub(crate) fn missing_region_cause(&self) -> String {
+    fn missing_region_cause(&self) -> String {
         let profile = match self.profile() {
             Some(profile) => format!("{} has no region", self.describe(profile)),
             None => format!("the AWS profile `{}` does not exist", self.profile_name()),

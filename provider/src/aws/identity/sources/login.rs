@@ -9,9 +9,9 @@ use aws_sdk_signin::operation::create_o_auth2_token::CreateOAuth2TokenError;
 use aws_types::SdkConfig;
 
 use super::cache_lock;
+use crate::aws::causes::causes;
+use crate::aws::http::guard::describe_transport_error;
 use crate::aws::identity::MissingCredentials;
-use crate::aws::identity::causes::causes;
-use crate::aws::identity::http::describe_transport_error;
 use crate::aws::identity::transient::{failure, is_outage};
 use crate::diagnostics::commands::aws_for_profile;
 use crate::diagnostics::hints::CHECK_NETWORK;

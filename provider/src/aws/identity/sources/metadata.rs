@@ -13,9 +13,9 @@ use hyper::{Method, Request, Uri};
 use tokio::sync::Mutex;
 
 use super::document::{Document, MAX_BYTES};
+use crate::aws::causes::root;
 use crate::aws::http::transport::Transport;
 use crate::aws::identity::MissingCredentials;
-use crate::aws::identity::causes::root;
 use crate::aws::identity::transient::{failure, is_transient_status};
 use crate::config::Secret;
 

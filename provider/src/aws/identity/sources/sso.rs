@@ -16,9 +16,9 @@ use tokio::time::Instant;
 
 use super::cache_lock;
 use super::sso_token::{self, ReadError, Token};
+use crate::aws::http::guard::describe_transport_error;
 use crate::aws::http::retry::RetryPolicy;
 use crate::aws::identity::account::TRY_AGAIN;
-use crate::aws::identity::http::describe_transport_error;
 use crate::aws::identity::transient::{failure, is_transient_call};
 use crate::aws::identity::{MAX_BACKOFF, MissingCredentials, service_config, token_bucket};
 use crate::config::Configuration;

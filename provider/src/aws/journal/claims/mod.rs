@@ -121,7 +121,7 @@ impl Register {
 }
 
 impl Claims {
-    pub(super) fn new(journal: Option<&std::path::Path>) -> Self {
+    pub(crate) fn new(journal: Option<&std::path::Path>) -> Self {
         Self { folder: journal.map(|journal| journal.join("runs")), run: Mutex::default() }
     }
 
@@ -143,7 +143,7 @@ impl Claims {
     }
 
     /// Removes this process's files.
-    pub(super) fn end_run(&self) {
+    pub(crate) fn end_run(&self) {
         let mut run = self.run();
         run.shared = None;
         run.facts.shared = None;

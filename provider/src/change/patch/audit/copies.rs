@@ -67,7 +67,7 @@ fn is_listed_copy(cfn_type: &str, [one, other]: [&str; 2], copy: &Value, origina
     })
 }
 
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
 mod tests {
     use super::*;
 

@@ -34,7 +34,6 @@ mod scalars;
 mod walker;
 
 #[cfg(test)]
-#[cfg(feature = "embedded")]
 mod tests;
 
 /// The most warnings, and the most failures, for one resource. The others are counted.

@@ -452,7 +452,7 @@ impl<'a> Walker<'a> {
         let mut value = String::new();
         let is_known = about == About::Keys || serialize(instance, &mut value);
         let identity = format!("{rule} {} {what} {fix}", position.path.without_indexes());
-        let message = CheckFailure { property, reason };
+        let message = CheckFailure::invalid(property, reason);
         self.found.push(Finding { message, identity, value: is_known.then_some(value), is_dated: false });
     }
 }

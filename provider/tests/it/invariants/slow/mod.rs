@@ -2,5 +2,4 @@
 
 mod plan_matches_patch;
 mod random_types;
-#[cfg(feature = "embedded")]
 mod real_types;

@@ -256,7 +256,6 @@ async fn unparsable_transform_is_reported_by_diff_read_and_update() {
         old_inputs: None,
         ignore_changes: Vec::new(),
         timeout: None,
-        reads_first: false,
         preview: false,
     };
     lifecycle::update(cluster(), request, &cloud).await.unwrap();

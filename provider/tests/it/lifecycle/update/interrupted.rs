@@ -3,7 +3,7 @@
 use metadata::model::Type::{Any, String as Text};
 use metadata::view::Resource;
 use provider::aws::cloud_control::{CloudError, CloudErrorKind};
-use provider::lifecycle::{DiffRequest, Failure, ReadRequest, UpdateRequest};
+use provider::lifecycle::{DiffRequest, Failure, ReadRequest};
 use provider::state::checkpoint;
 use serde_json::{Value as Json, json};
 use value::Map;
@@ -81,13 +81,13 @@ fn mixed_type() -> Resource {
 }
 
 /// Runs an update whose outcome the provider never learns. `applied` is whether the service applied it.
-async fn run_interrupted(cloud: &FakeCloud, applied: bool, reads_first: bool, old: Map, new: Json) -> Failure {
+async fn run_interrupted(cloud: &FakeCloud, applied: bool, old: Map, new: Json) -> Failure {
     let error = CloudError { accepted: true, ..CloudError::new(CloudErrorKind::Canceled, "canceled") };
     cloud.with(|script| {
         script.update_error = Some((error, applied));
         script.unsettled = true;
     });
-    let failed = update(mixed_type(), UpdateRequest { reads_first, ..request(old, new) }, cloud).await.unwrap_err();
+    let failed = update(mixed_type(), request(old, new), cloud).await.unwrap_err();
     cloud.with(|script| script.unsettled = false);
     failed
 }
@@ -123,7 +123,7 @@ async fn interrupted_update_converges_on_retry_or_revert() {
         before.insert("arn".to_owned(), "arn".into());
         checkpoint::put(&mut before, props(old()));
 
-        let (properties, inputs) = match run_interrupted(&cloud, applied, true, before, new()).await {
+        let (properties, inputs) = match run_interrupted(&cloud, applied, before, new()).await {
             Failure::InitFailed { id, properties, inputs, message } => {
                 assert_eq!(id, "id-1");
                 assert_eq!(
@@ -190,7 +190,7 @@ async fn failed_update_keeps_the_import_marker() {
     let mut imported = state(json!({ "size": "1" }), json!({ "size": "1" }));
     imported.insert(provider::state_keys::IMPORTED.to_owned(), true.into());
     let cloud = FakeCloud::holding(json!({ "Size": "1" }));
-    match run_interrupted(&cloud, false, true, imported, json!({ "size": "2" })).await {
+    match run_interrupted(&cloud, false, imported, json!({ "size": "2" })).await {
         Failure::InitFailed { properties, .. } => assert!(checkpoint::is_imported(&properties)),
         other => panic!("{other:?}"),
     }

@@ -10,7 +10,8 @@ use protocol::codec::{self, DecodeOptions, EncodeOptions};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::rpc::{Catalog, Knowledge, Provider};
+use provider::catalog::Catalog;
+use provider::rpc::Provider;
 use serde_json::json;
 use tokio::runtime::Runtime;
 use tokio::sync::Notify;
@@ -53,11 +54,14 @@ impl Process {
         variables.insert("PULUMI_AWS_NATIVE_JOURNAL", journal.to_str().unwrap().to_owned());
         VARIABLES.set(variables);
         let variable = |name: &str| VARIABLES.with_borrow(|variables| variables.get(name).cloned());
-        let catalog = Catalog { resource: generated::resource, package_schema: b"" };
-        let provider = Provider::new(catalog, EngineClient::attached(engine), &CancellationToken::new(), variable)
-            .with_knowledge(Knowledge { schema: embedded_schema, ..Knowledge::NONE })
-            .with_rules(generated::RULES)
-            .with_cfn_type_index(generated::resource_by_cfn);
+        let catalog = Catalog {
+            resource: generated::resource,
+            schema: embedded_schema,
+            rules: generated::RULES,
+            resource_by_cfn_type: generated::resource_by_cfn,
+            ..Catalog::EMPTY
+        };
+        let provider = Provider::new(catalog, EngineClient::attached(engine), &CancellationToken::new(), variable);
 
         let url = stack.cloud.url();
         let mut args = json!({

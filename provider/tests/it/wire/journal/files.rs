@@ -3,8 +3,10 @@
 use std::fs;
 use std::time::Duration;
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl, CreateFailure};
 use provider::aws::journal::{Entry, Journal, Place};
+use provider::state::outline::Outline;
 
 use super::{HOUR, create, desired, files, folder, is_kept, killed};
 use crate::wire::script::{Harness, URN, operation};
@@ -16,7 +18,7 @@ async fn unwritable_journal_does_not_promise_resumption() {
     fs::write(&file, "no folder").unwrap();
     for (folder, kept) in [(home.path().join("folder"), true), (file.clone(), false), (file.join("below"), false)] {
         let harness = Harness::with_journal("create IN_PROGRESS\nstatus !AccessDeniedException", &folder);
-        match harness.client.create(&operation(HOUR), &desired()).await {
+        match harness.client.create(&operation(HOUR), &desired(), &Outline::default()).await.0 {
             Err(CreateFailure::Nothing(error)) => assert_eq!(error.kept, kept, "{folder:?}"),
             other => panic!("{other:?}"),
         }
@@ -27,7 +29,8 @@ async fn unwritable_journal_does_not_promise_resumption() {
 #[test]
 fn clock_rollback_does_not_revive_entries() {
     let folder = folder();
-    let at = |clock: fn() -> Duration| Journal::open(Some(folder.path().to_owned()), &Place::default(), clock);
+    let at =
+        |clock: fn() -> Duration| Journal::open(folder.path().to_owned(), &Place::default(), &Place::default(), clock);
     let entry = |token: &str| Entry::new(URN, "AWS::SQS::Queue", token, "{}", 1000);
     at(|| Duration::from_secs(1000)).begin(entry("first"));
     at(|| Duration::from_secs(500)).begin(entry("second"));
@@ -44,7 +47,7 @@ async fn unusable_journal_is_ignored() {
         let harness = Harness::with_journal("create IN_PROGRESS@q-1\nstatus SUCCESS\nget {}\ndelete SUCCESS", &folder);
         assert_eq!(create(&harness, &desired()).await, "created q-1");
         harness.journal().settle(URN, "q-1");
-        harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+        harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await.unwrap();
         assert!(harness.notices().is_empty(), "{:?}", harness.notices());
         harness.calls();
     }
@@ -158,7 +161,7 @@ async fn files_in_an_unknown_format_stay_until_they_expire() {
         fs::write(&path, &text).unwrap();
         assert!(!is_kept(folder.path()));
         assert_eq!(fs::read_to_string(&path).unwrap(), text);
-        Journal::open(Some(folder.path().to_owned()), &Place::default(), || {
+        Journal::open(folder.path().to_owned(), &Place::default(), &Place::default(), || {
             std::time::UNIX_EPOCH.elapsed().unwrap() + 36 * HOUR
         });
         assert_eq!(files(folder.path()), 0);

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use provider::aws::cloud_control::CloudControl;
+use provider::aws::cloud_control::tracking::RecordedCreate;
 
 use super::{HOUR, create, desired, folder, is_kept, killed};
 use crate::wire::script::{Harness, URN, operation};
@@ -66,7 +67,7 @@ async fn delete_waits_for_a_pending_create() {
         let folder = folder();
         killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
         let harness = Harness::with_journal(script, folder.path());
-        harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+        harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await.unwrap();
         let reported = "waiting for an interrupted create (request token r-1)";
         assert_eq!(harness.notices().iter().any(|notice| notice == reported), waits, "{script:?}");
         harness.calls();
@@ -81,13 +82,13 @@ async fn delete_waits_for_a_pending_create() {
         tokio::time::sleep(Duration::from_secs(5)).await;
         cancellation.cancel();
     });
-    let error = harness.client.delete(&operation(HOUR), "q-1").await.unwrap_err();
+    let error = harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await.unwrap_err();
     assert!(error.message.contains("operation DELETE was canceled before it started"), "{error}");
     assert_eq!((harness.seconds(), harness.calls().as_str()), (5.0, "status status"));
 
     // Another resource of that name is deleted at once.
     let next = Harness::with_journal("delete SUCCESS", folder.path());
-    next.client.delete(&operation(HOUR), "q-0").await.unwrap();
+    next.client.delete(&operation(HOUR), "q-0", RecordedCreate::default()).await.unwrap();
     next.calls();
 }
 
@@ -97,7 +98,7 @@ async fn a_resource_whose_creation_ended_with_already_exists_is_not_deleted() {
         let folder = folder();
         killed("create IN_PROGRESS@q\nstatus ...", folder.path()).await;
         let harness = Harness::with_journal(script, folder.path());
-        harness.client.delete(&operation(HOUR), "q").await.unwrap();
+        harness.client.delete(&operation(HOUR), "q", RecordedCreate::default()).await.unwrap();
         assert!(!harness.calls().contains("delete"));
         assert!(harness.notices().pop().unwrap().contains("removed from the state but not deleted"));
     }

@@ -1,6 +1,7 @@
 //! An interrupted create that is retried with different inputs.
 
 use provider::aws::cloud_control::{CloudControl, CreateFailure};
+use provider::state::outline::Outline;
 use serde_json::json;
 
 use super::{HOUR, create, folder, is_kept, killed};
@@ -68,7 +69,8 @@ async fn resource_created_with_different_inputs_is_saved_to_state() {
         killed(first, folder.path()).await;
         let harness = Harness::with_journal(second, folder.path());
         let changed = json!({"QueueName": "q", "DelaySeconds": 1});
-        let failure = harness.client.create(&operation(HOUR), &changed).await.map(|_| ()).unwrap_err();
+        let failure =
+            harness.client.create(&operation(HOUR), &changed, &Outline::default()).await.0.map(|_| ()).unwrap_err();
 
         let CreateFailure::Partial { identifier, model, error } = failure else { panic!("{failure:?}") };
         assert_eq!((identifier.as_str(), model), ("q-1", Some(json!({}))));
@@ -90,7 +92,8 @@ async fn resource_created_with_different_inputs_is_saved_to_state() {
     let folder = folder();
     killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
     let harness = Harness::with_journal("status IN_PROGRESS\nstatus ...", folder.path());
-    let failure = harness.client.create(&operation(HOUR), &json!({})).await.map(|_| ()).unwrap_err();
+    let failure =
+        harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0.map(|_| ()).unwrap_err();
     let CreateFailure::Nothing(error) = failure else { panic!("{failure:?}") };
     assert!(error.kept && error.accepted && harness.client_tokens().is_empty(), "{}", error.message);
     assert!(is_kept(folder.path()));

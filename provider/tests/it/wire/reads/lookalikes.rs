@@ -1,7 +1,9 @@
 //! Reads that return `errors-5xx` when the metric filter `errors` is requested.
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl as _, CreateFailure, Operation};
 use provider::lifecycle::{Code, Failure, ReadRequest, UpdateRequest};
+use provider::state::outline::Outline;
 use serde_json::{Value as Json, json};
 
 use crate::support::lifecycle;
@@ -76,7 +78,6 @@ async fn update_does_not_patch_the_model_of_another_resource() {
         old_inputs: None,
         ignore_changes: Vec::new(),
         timeout: None,
-        reads_first: true,
         preview: false,
     };
     let failure = lifecycle::update(generated::resource_by_cfn(TYPE).unwrap(), request, &harness.client).await;
@@ -88,12 +89,15 @@ async fn update_does_not_patch_the_model_of_another_resource() {
 async fn create_takes_the_name_as_free_and_waits_for_its_own_model() {
     let desired = json!({"LogGroupName": "app", "FilterName": "errors"});
     let succeeding = harness(&[OTHER, "create SUCCESS@app|errors", OTHER, OWN]);
-    assert_eq!(succeeding.client.create(&call(), &desired).await.unwrap().model["FilterName"], "errors");
+    assert_eq!(
+        succeeding.client.create(&call(), &desired, &Outline::default()).await.0.unwrap().model["FilterName"],
+        "errors"
+    );
 
     let failure = "create IN_PROGRESS\nstatus FAILED@app|errors/AccessDenied";
-    let halfway = harness(&[OTHER, failure, OWN]).client.create(&call(), &desired).await;
+    let halfway = harness(&[OTHER, failure, OWN]).client.create(&call(), &desired, &Outline::default()).await.0;
     assert!(matches!(halfway, Err(CreateFailure::Partial { .. })), "{halfway:?}");
-    let nothing = harness(&[OTHER, failure, OTHER]).client.create(&call(), &desired).await;
+    let nothing = harness(&[OTHER, failure, OTHER]).client.create(&call(), &desired, &Outline::default()).await.0;
     assert!(matches!(nothing, Err(CreateFailure::Nothing(_))), "{nothing:?}");
 }
 
@@ -101,6 +105,10 @@ async fn create_takes_the_name_as_free_and_waits_for_its_own_model() {
 async fn failed_delete_succeeds_if_only_another_resource_is_left() {
     for (response, is_deleted) in [(OWN, false), (OTHER, true)] {
         let harness = harness(&["delete IN_PROGRESS\nstatus FAILED/InvalidRequest", response]);
-        assert_eq!(harness.client.delete(&call(), ID).await.is_ok(), is_deleted, "{response}");
+        assert_eq!(
+            harness.client.delete(&call(), ID, RecordedCreate::default()).await.is_ok(),
+            is_deleted,
+            "{response}"
+        );
     }
 }

@@ -1,6 +1,8 @@
 //! The one clock of an operation's retries, and the time until ordinary mistakes fail.
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl as _, CreateFailure, Operation};
+use provider::state::outline::Outline;
 use serde_json::json;
 use tokio::time::{Duration, sleep};
 
@@ -18,7 +20,7 @@ fn failing(call: &str, seconds: u32, failure: &str) -> String {
 }
 
 async fn create(harness: &Harness) -> Result<(), CreateFailure> {
-    harness.client.create(&operation(HOUR), &json!({})).await.map(drop)
+    harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0.map(drop)
 }
 
 fn denial(code: &str, principal: &str, reason: &str) -> String {
@@ -44,8 +46,8 @@ async fn handler_that_outlasts_its_window_is_not_run_again() {
     for failure in ["InvalidRequest#The subnet has dependencies", "ResourceConflict#busy", "ServiceInternalError"] {
         let slow = format!("delete IN_PROGRESS+60\nstatus IN_PROGRESS+60\nstatus FAILED/{failure}");
         let harness = Harness::new(&format!("delete SUCCESS\n{slow}\nget {{}}"), 25);
-        harness.client.delete(&operation(HOUR), "rtb-1").await.unwrap();
-        harness.client.delete(&operation(HOUR), "subnet-1").await.unwrap_err();
+        harness.client.delete(&operation(HOUR), "rtb-1", RecordedCreate::default()).await.unwrap();
+        harness.client.delete(&operation(HOUR), "subnet-1", RecordedCreate::default()).await.unwrap_err();
         assert_eq!((harness.calls().as_str(), harness.seconds().round()), ("delete delete status status get", 120.0));
     }
 }
@@ -102,7 +104,12 @@ async fn throttling_keeps_its_limit_of_attempts() {
 async fn after_iam_write(kind: &str, identifier: &str, script: &str, caller: Option<&str>) -> Harness {
     let harness = Harness::of_caller(&format!("create SUCCESS@{identifier}\nget {{}}\n{script}"), caller);
     let type_name = format!("AWS::IAM::{kind}");
-    harness.client.create(&Operation { type_name: &type_name, ..operation(HOUR) }, &json!({})).await.unwrap();
+    harness
+        .client
+        .create(&Operation { type_name: &type_name, ..operation(HOUR) }, &json!({}), &Outline::default())
+        .await
+        .0
+        .unwrap();
     harness
 }
 

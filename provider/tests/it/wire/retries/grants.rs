@@ -1,6 +1,8 @@
 //! Roles and policies that another provider has just written, so that this process has no record of them.
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl as _, CreateFailure, Operation};
+use provider::state::outline::Outline;
 use serde_json::{Value as Json, json};
 
 use crate::wire::ownership::HOUR;
@@ -39,7 +41,12 @@ fn failed(call: &str, failure: &str) -> String {
 /// Returns the seconds after which a create gives up if every attempt has this failure.
 async fn gives_up_after(type_name: &str, desired: &Json, failure: &str) -> f64 {
     let harness = Harness::of_caller(&failed("create", failure).repeat(19), Some(CALLER));
-    harness.client.create(&Operation { type_name, ..operation(HOUR) }, desired).await.unwrap_err();
+    harness
+        .client
+        .create(&Operation { type_name, ..operation(HOUR) }, desired, &Outline::default())
+        .await
+        .0
+        .unwrap_err();
     harness.seconds().round()
 }
 
@@ -52,7 +59,7 @@ async fn rejected_role_is_retried_in_creates_and_updates() {
         let [create, update] = ["create", "update"].map(|call| failed(call, failure).repeat(10));
         let harness =
             Harness::new(&format!("{create}create SUCCESS@r-1\nget {{}}\n{update}update SUCCESS\nget {{}}"), 25);
-        harness.client.create(&operation(HOUR), &json!({})).await.unwrap();
+        harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0.unwrap();
         harness.client.update(&operation(HOUR), "r-1", &json!([])).await.unwrap();
         harness.calls();
     }
@@ -98,7 +105,7 @@ async fn denied_role_does_not_repeat_a_create_that_reported_a_generated_identifi
     let failure = denied("AccessDenied", "111122223333:assumed-role/agent/session");
     for (read, is_recorded) in [("get {}", true), ("get !ResourceNotFoundException", false)] {
         let harness = Harness::new(&format!("create FAILED\nstatus FAILED@kb-0a1/{failure}\n{read}"), 25);
-        let outcome = harness.client.create(&operation(HOUR), &json!({"RoleArn": ROLE})).await;
+        let outcome = harness.client.create(&operation(HOUR), &json!({"RoleArn": ROLE}), &Outline::default()).await.0;
         assert_eq!(matches!(outcome.unwrap_err(), CreateFailure::Partial { .. }), is_recorded);
         assert_eq!(harness.calls(), "create status get");
     }
@@ -128,8 +135,8 @@ async fn other_failures_of_an_index_are_final() {
     );
     let harness = Harness::new(&format!("{api}\n{}get {{}}", failed("delete", INDEX_DENIED)), 25);
     let index = Operation { type_name: INDEX, ..operation(HOUR) };
-    harness.client.create(&index, &json!({})).await.unwrap_err();
-    harness.client.delete(&index, "i|e").await.unwrap_err();
+    harness.client.create(&index, &json!({}), &Outline::default()).await.0.unwrap_err();
+    harness.client.delete(&index, "i|e", RecordedCreate::default()).await.unwrap_err();
     assert_eq!(harness.seconds().round(), 0.0);
 }
 
@@ -138,10 +145,10 @@ async fn rate_limit_of_another_service_is_retried_for_a_limited_time() {
     for message in ["Failed creating service linked role. Rate limit exceeded from IAM", "Daily rate limit exceeded"] {
         let failure = failed("create", &format!("ServiceLimitExceeded+20#{message}"));
         let harness = Harness::new(&format!("{failure}create SUCCESS@r-1\nget {{}}\n{}", failure.repeat(70)), 25);
-        harness.client.create(&operation(HOUR), &json!({})).await.unwrap();
+        harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0.unwrap();
 
         let before = harness.seconds();
-        harness.client.create(&operation(HOUR), &json!({})).await.unwrap_err();
+        harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0.unwrap_err();
         assert_eq!((harness.seconds() - before).round(), 300.0, "{message}");
     }
     assert_eq!(gives_up_after(RUNTIME, &json!({}), "ServiceLimitExceeded#maxAgents limit exceeded").await, 0.0);

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use provider::aws::cloud_control::{CloudControl as _, CreateFailure, Operation};
+use provider::state::outline::Outline;
 use serde_json::json;
 use tokio::time::sleep;
 
@@ -28,7 +29,12 @@ async fn with_network(script: &str) -> Harness {
 /// Returns a harness whose client created a role `age` seconds ago.
 async fn with_role(script: &str, age: u64) -> Harness {
     let harness = Harness::new(&format!("create SUCCESS@worker\nget {{}}\n{script}"), 25);
-    harness.client.create(&Operation { type_name: "AWS::IAM::Role", ..operation(HOUR) }, &json!({})).await.unwrap();
+    harness
+        .client
+        .create(&Operation { type_name: "AWS::IAM::Role", ..operation(HOUR) }, &json!({}), &Outline::default())
+        .await
+        .0
+        .unwrap();
     sleep(Duration::from_secs(age)).await;
     harness
 }
@@ -36,7 +42,7 @@ async fn with_role(script: &str, age: u64) -> Harness {
 /// Starts a create after `delay` seconds, and returns its identifier.
 async fn create(harness: &Harness, delay: u64) -> Result<String, CreateFailure> {
     sleep(Duration::from_secs(delay)).await;
-    harness.client.create(&operation(HOUR), &json!({})).await.map(|created| created.identifier)
+    harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0.map(|created| created.identifier)
 }
 
 /// A request that fails at once. The client then polls for the details, which `status` has.

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl as _, CreateFailure};
+use provider::state::outline::Outline;
 use serde_json::json;
 
 use crate::wire::ownership::HOUR;
@@ -20,7 +22,7 @@ async fn create_is_repeated_whether_or_not_the_failure_names_a_resource() {
                 format!("create IN_PROGRESS\nstatus FAILED@f|s-1/{code}#{message}\nget !ResourceNotFoundException"),
             ] {
                 let harness = Harness::new(&format!("{failure}\ncreate SUCCESS@f|s-2\nget {{}}"), 25);
-                let created = harness.client.create(&operation(HOUR), &json!({})).await.unwrap();
+                let created = harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0.unwrap();
                 assert_eq!((created.identifier.as_str(), harness.distinct_tokens()), ("f|s-2", 2), "{failure}");
                 harness.calls();
             }
@@ -32,7 +34,7 @@ async fn create_is_repeated_whether_or_not_the_failure_names_a_resource() {
 async fn create_whose_resource_exists_is_recorded_instead() {
     let harness =
         Harness::new(&format!("create IN_PROGRESS\nstatus FAILED@q-1/ResourceConflict#{BUSY}\nget {{}}\nget {{}}"), 25);
-    let failure = harness.client.create(&operation(HOUR), &json!({})).await.unwrap_err();
+    let failure = harness.client.create(&operation(HOUR), &json!({}), &Outline::default()).await.0.unwrap_err();
     assert!(matches!(failure, CreateFailure::Partial { identifier, .. } if identifier == "q-1"));
     assert_eq!(harness.calls(), "create status get get");
 }
@@ -43,7 +45,7 @@ async fn updates_and_deletes_outlast_a_long_conflict() {
     let script = format!("{}update SUCCESS\nget {{}}\n{}delete SUCCESS", failures("update"), failures("delete"));
     let harness = Harness::new(&script, 25);
     harness.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
-    harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+    harness.client.delete(&operation(HOUR), "q-1", RecordedCreate::default()).await.unwrap();
     harness.calls();
 }
 
@@ -61,7 +63,13 @@ async fn retries_end_with_the_window_or_the_deadline() {
             &format!("create IN_PROGRESS\nstatus FAILED/InvalidRequest+20#{message}\n").repeat(attempts),
             25,
         );
-        let error = harness.client.create(&operation(deadline), &json!({})).await.unwrap_err().to_string();
+        let error = harness
+            .client
+            .create(&operation(deadline), &json!({}), &Outline::default())
+            .await
+            .0
+            .unwrap_err()
+            .to_string();
         assert!(error.contains(message), "{error}");
         // The last attempt adds the delay before its poll.
         assert!((seconds..seconds + 1.0).contains(&harness.seconds()), "{message}: {}", harness.seconds());

@@ -3,9 +3,12 @@
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
+use provider::aws::cloud_control::tracking::RecordedCreate;
 use provider::aws::cloud_control::{CloudControl as _, Operation};
+use provider::catalog::Catalog;
 use provider::diagnostics::redact::Secrets;
-use provider::rpc::{Catalog, Provider};
+use provider::rpc::Provider;
+use provider::state::outline::Outline;
 use serde_json::json;
 use tokio::time::{Duration, timeout};
 use tokio_util::sync::CancellationToken;
@@ -34,7 +37,11 @@ async fn first_retry_shows_the_message_and_the_limit_at_once() {
         // The read that must precede the retry does not respond.
         let harness = Harness::new(&format!("create IN_PROGRESS@q+1\nstatus FAILED/{failure}\nget ..."), max_attempts);
         let (operation, desired) = (operation(HOUR), json!({"QueueName": "q"}));
-        assert!(timeout(Duration::from_millis(1010), harness.client.create(&operation, &desired)).await.is_err());
+        assert!(
+            timeout(Duration::from_millis(1010), harness.client.create(&operation, &desired, &Outline::default()))
+                .await
+                .is_err()
+        );
         assert_eq!(harness.notices(), [expected]);
     }
 }
@@ -49,7 +56,11 @@ async fn later_statuses_repeat_the_cause_without_secrets() {
         [(Some(&secrets), "[secret] is busy (ResourceConflict)", 3), (None, "ResourceConflict", 2)]
     {
         let harness = Harness::new(script, 25);
-        harness.client.delete(&Operation { secrets, ..operation(HOUR) }, "q-1").await.unwrap();
+        harness
+            .client
+            .delete(&Operation { secrets, ..operation(HOUR) }, "q-1", RecordedCreate::default())
+            .await
+            .unwrap();
         let lines = [
             format!("{cause}; retrying for up to 29 s"),
             format!("{cause}; retrying: delete has been IN_PROGRESS for 23 s"),
@@ -71,7 +82,7 @@ async fn provider(server: &Server) -> (Provider, RecordingEngine) {
     let engine = RecordingEngine::default();
     let client = EngineClient::attached(&engine.listen().await);
     let provider =
-        Provider::new(Catalog { resource: find, package_schema: b"" }, client, &CancellationToken::new(), |_| None);
+        Provider::new(Catalog { resource: find, ..Catalog::EMPTY }, client, &CancellationToken::new(), |_| None);
     // This is also the default, but it counts as explicit.
     provider.configure(configure(&server.url, json!({"maxRetries": 25}))).await.unwrap();
     (provider, engine)

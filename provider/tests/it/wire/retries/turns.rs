@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use provider::aws::cloud_control::{CloudControl as _, CloudErrorKind, CreateFailure, Operation};
+use provider::state::outline::Outline;
 use serde_json::json;
 
 use crate::wire::ownership::HOUR;
@@ -14,7 +15,11 @@ const SLOW: &str = "create ~10000 SUCCESS@g|t\n";
 /// Returns the second at which the create ends.
 async fn create(harness: &Harness, type_name: &str, parent: &str, deadline: Duration) -> Result<f64, CreateFailure> {
     let operation = Operation { type_name, ..operation(deadline) };
-    harness.client.create(&operation, &json!({"GatewayIdentifier": parent, "DataTableArn": parent})).await?;
+    harness
+        .client
+        .create(&operation, &json!({"GatewayIdentifier": parent, "DataTableArn": parent}), &Outline::default())
+        .await
+        .0?;
     Ok(harness.seconds().round())
 }
 

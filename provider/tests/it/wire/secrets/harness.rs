@@ -9,9 +9,10 @@ use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, decode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
+use provider::catalog::Catalog;
 use provider::model::convert::to_cfn;
 use provider::model::place::Object;
-use provider::rpc::{Catalog, Knowledge, Provider};
+use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::{Response, Status};
@@ -158,9 +159,8 @@ impl Harness {
         let server = Server::start(move |target, _| shared.lock().unwrap().response(target)).await;
         let engine = RecordingEngine::default();
         let client = EngineClient::attached(&engine.listen().await);
-        let catalog = Catalog { resource: find, package_schema: b"" };
+        let catalog = Catalog { resource: find, schema, ..Catalog::EMPTY };
         let provider = Provider::new(catalog, client, &CancellationToken::new(), variable);
-        let provider = provider.with_knowledge(Knowledge { schema, ..Knowledge::NONE });
         provider.configure(configure(&server.url, json!({}))).await.unwrap();
         Self { provider, script, engine, lines, folder, responses: String::new(), server, _log: log }
     }

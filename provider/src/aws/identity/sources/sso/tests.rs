@@ -12,7 +12,7 @@ use super::*;
 use crate::aws::identity::resolve::Resolver;
 use crate::aws::identity::sources::TIMEOUT;
 use crate::aws::identity::{base_config, credentials};
-use crate::config::{self, Connection};
+use crate::config;
 
 /// With a valid token the first call goes to the portal, and with an expired one to the OIDC service.
 const EXPIRIES: [&str; 2] = ["2099-01-01T00:00:00Z", "2020-01-01T00:00:00Z"];
@@ -64,12 +64,12 @@ async fn fetch(expiry: &str, fault: Fault, failures: usize, max_attempts: Option
     std::fs::write(sso.path(), token.to_string()).unwrap();
 
     let environment = |name: &str| (name == "HOME").then(|| home.path().display().to_string());
-    let defaults = config::read(&value::Map::new(), &Default::default(), &environment).unwrap();
+    let defaults = config::read(&value::Map::new(), &Default::default(), None, &environment).unwrap();
     let configuration = Configuration { max_attempts, ..defaults };
-    let connection = Connection::from(&configuration);
     let service = Service { fault, failures, calls: Arc::default() };
     let client = http_client_fn(move |_, _| SharedHttpConnector::new(service.clone()));
-    let shared = base_config(&configuration, &Resolver::load(&connection, &environment), &sso.region, client);
+    let shared =
+        base_config(&configuration, &Resolver::load(&configuration.connection, &environment), &sso.region, client);
 
     let result = Box::pin(sso.fetch(&shared, &configuration)).await;
     result.map(drop).map_err(|error| credentials::explain(&error).unwrap().to_string())

@@ -5,20 +5,15 @@ use std::error::Error as StdError;
 use aws_smithy_runtime_api::client::http::{
     HttpClient, HttpConnector, HttpConnectorFuture, HttpConnectorSettings, SharedHttpClient, SharedHttpConnector,
 };
-use aws_smithy_runtime_api::client::interceptors::context::InterceptorContext;
 use aws_smithy_runtime_api::client::orchestrator::{HttpRequest, HttpResponse};
 use aws_smithy_runtime_api::client::result::ConnectorError;
-use aws_smithy_runtime_api::client::retries::classifiers::{ClassifyRetry, RetryAction, RetryClassifierPriority};
 use aws_smithy_runtime_api::client::runtime_components::RuntimeComponents;
 use aws_smithy_types::body::SdkBody;
 use aws_smithy_types::byte_stream::ByteStream;
 use cfn::json::depth;
 use value::MAX_DEPTH;
 
-use super::causes::{causes, root};
-use super::{Proxies, process_variable};
-use crate::aws::http::tls::Trust;
-use crate::aws::http::transport::Transport;
+use crate::aws::causes::{causes, root};
 use crate::config;
 
 /// Must leave room for one range of an S3 download (`RANGE_BYTES`). Cloud Control limits models to 256 Ki characters.
@@ -56,13 +51,8 @@ fn endpoint(uri: &str) -> String {
     config::shown_url(&uri[..end])
 }
 
-/// Returns a client that uses the environment's proxies and lazily loads the system's root certificates.
-pub fn client() -> SharedHttpClient {
-    guarded(Transport::new(Trust::System, Proxies::from_environment(&process_variable)).sdk_client())
-}
-
 /// Wraps `inner` so that every response is checked before the SDK parses it.
-pub(super) fn guarded(inner: SharedHttpClient) -> SharedHttpClient {
+pub(in crate::aws) fn guarded(inner: SharedHttpClient) -> SharedHttpClient {
     SharedHttpClient::new(Guarded(inner))
 }
 
@@ -149,29 +139,6 @@ pub fn describe_transport_error(error: &(dyn StdError + 'static)) -> String {
         Some(ConnectError { endpoint, .. }) => format!("cannot connect to {endpoint}: {root}"),
         None if never_connected(error) => format!("cannot connect to the endpoint: {root}"),
         None => root,
-    }
-}
-
-/// Forbids retries of requests that never connected. None of the provider's clients uses it; see `retry` instead.
-#[derive(Debug)]
-pub struct ConnectionClassifier;
-
-impl ClassifyRetry for ConnectionClassifier {
-    fn classify_retry(&self, context: &InterceptorContext) -> RetryAction {
-        match context.output_or_error() {
-            Some(Err(error)) if error.as_connector_error().is_some_and(|error| never_connected(error)) => {
-                RetryAction::RetryForbidden
-            }
-            _ => RetryAction::NoActionIndicated,
-        }
-    }
-
-    fn name(&self) -> &'static str {
-        "NeverConnected"
-    }
-
-    fn priority(&self) -> RetryClassifierPriority {
-        RetryClassifierPriority::run_after(RetryClassifierPriority::transient_error_classifier())
     }
 }
 
