@@ -119,13 +119,18 @@ def switch_row(ours: Path, peer: Path, endpoint: str, cleanup: ExitStack, runs: 
         cache = work / "home/plugins/resource-aws-native-v1.74.1"
         cache.mkdir(parents=True)
         shutil.copy(peer / PROVIDER, cache)
-        stack.environment |= {"PULUMI_HOME": str(work / "home"), "PATH": f"{TOOLS}{os.pathsep}{stack.environment['PATH']}"}
+        stack.environment |= {
+            "PULUMI_HOME": str(work / "home"),
+            "PATH": f"{TOOLS}{os.pathsep}{stack.environment['PATH']}",
+        }
         # The selected stack is recorded in the Pulumi home.
         stack.pulumi("stack", "select", "dev")
         stack.pulumi("up", "--yes", "--skip-preview")
         stacks.append(stack)
     switched = stacks[0]
-    subprocess.run([ours / PROVIDER, "switch"], cwd=switched.project, env=switched.environment, capture_output=True, check=True)
+    subprocess.run(
+        [ours / PROVIDER, "switch"], cwd=switched.project, env=switched.environment, capture_output=True, check=True
+    )
     switched.pulumi("up", "--yes", "--skip-preview")
 
     samples = [[preview_cpu(stack) for stack in stacks] for _ in range(3 * runs)]
