@@ -17,11 +17,12 @@ unset "${!AWS_@}" "${!PULUMI_@}" MAKEFLAGS MAKELEVEL
 set -a
 # shellcheck source=/dev/null
 source "$repository/tests/pulumi.env"
-CHECKOUT=$target/check-refresh/checkout CARGO_TARGET_DIR=$target/check-refresh/target RUST_PROVIDER=$work/bin
-PATH=$repository/bin/tools:$PATH PULUMI_HOME=$work/home PULUMI_BACKEND_URL=file://$work PULUMI_CONFIG_PASSPHRASE=test
-GIT_AUTHOR_NAME=test GIT_AUTHOR_EMAIL=test@example.com GIT_COMMITTER_NAME=test GIT_COMMITTER_EMAIL=test@example.com
-AWS_REGION=eu-west-1
 set +a
+export CHECKOUT=$target/check-refresh/checkout CARGO_TARGET_DIR=$target/check-refresh/target RUST_PROVIDER=$work/bin
+export PATH=$repository/bin/tools:$PATH PULUMI_HOME=$work/home PULUMI_BACKEND_URL=file://$work PULUMI_CONFIG_PASSPHRASE=test
+export GIT_AUTHOR_NAME=test GIT_AUTHOR_EMAIL=test@example.com
+export GIT_COMMITTER_NAME=test GIT_COMMITTER_EMAIL=test@example.com
+export AWS_REGION=eu-west-1
 
 rm -rf "$CHECKOUT"
 mkdir -p "$CHECKOUT" "$RUST_PROVIDER" "$work/project"
@@ -34,6 +35,7 @@ sed -i "/^$NEW_TYPE/d; s/^\(# Schemas: cfn-lint\) .*/\1 $OLDER/" cf-schemas/sema
 git init --quiet && git add . && git commit --quiet --message "Pin older schemas"
 
 # The newest schemas may be newer than the emulator's.
+# shellcheck disable=SC2016
 sed -n '/^## Refreshing the schemas/,/^## Which/p' docs/user/generator.md | sed -n '/```sh/,/```/{/```/!p}' |
   sed "s/SCHEMAS=latest/SCHEMAS=$pinned/; s|~/|$work/|; s|\$HOME|$work|" >"$work/recipe"
 
