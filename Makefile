@@ -201,7 +201,8 @@ generate release-generate provider-generate:
 	@$(CARGO) fetch --quiet --target host-tuple
 	@$(if $(GENERATOR_PROFILE),$(CARGO) build $(QUIET) $(SHIPPED) --profile $(GENERATOR_PROFILE),$(BUILD)) --bin pulumi-gen-aws-native
 	@$(GENERATOR) generate $(GENERATE_FLAGS)
-	@python3 -B scripts/service_names/refresh.py "$(MAKE)"
+# Unlike a line with MAKE, this one does not run under `make -n`.
+	@python3 -B scripts/service_names/refresh.py "$(MAKE_COMMAND)"
 	@$(if $(STACK_FILE),$(GENERATOR) report $(INPUT_FLAGS) --stack "$(STACK_FILE)")
 
 .PHONY: accept
