@@ -38,7 +38,7 @@ REQUIRE_FACTS = test -n "$(FACTS)" || { echo "$@: set FACTS=DIR, see Recordings 
 # Runs each stack's commands in one process of the engine, unless TEST_ENGINE is `cli`.
 SESSION = TEST_ENGINE=$(or $(TEST_ENGINE),session)
 # For programs that run only briefly, so that optimizing them takes longer than it saves.
-UNOPTIMIZED := $(foreach crate,emulator provider,--config profile.dev.package.$(crate).opt-level=0)
+UNOPTIMIZED := $(foreach crate,aws emulator lifecycle provider,--config profile.dev.package.$(crate).opt-level=0)
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
 GRPC_PYTHON := $(TARGET)/replay/installed.txt
 # A Python environment with AWS's SAM translator, which the converter's tests run.

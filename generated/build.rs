@@ -55,7 +55,9 @@ fn run() -> Result<(), Box<dyn Error>> {
         package
     } else {
         // `src` changes when `make generate` first runs. Watching a missing file would rerun this script on every build.
-        ["src", "../cf-schemas", "../cfn", "../codegen", "../lowering", "../metadata"].into_iter().for_each(watch);
+        ["src", "../cf-schemas", "../crates/cfn", "../codegen", "../crates/lowering", "../crates/metadata"]
+            .into_iter()
+            .for_each(watch);
         println!("cargo::rerun-if-env-changed=PLUGIN_DOWNLOAD_URL");
         generate(&package.join(".."), &out_dir)?
     };

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../docs/schemas/equivalents.json
 #
-# Resources of this package that do the work of a type in unsupported-types.tsv or lowering/data/supported-extras.json.
+# Resources of this package that do the work of a type in unsupported-types.tsv or crates/lowering/data/supported-extras.json.
 # Errors, warnings and deprecation notices name them.
-# The rows are model-written from the schemas of both types. provider/build.rs compiles this file, and the provider's tests check it.
+# The rows are model-written from the schemas of both types. crates/lifecycle/build.rs compiles this file, and the provider's tests check it.
 
 AWS::AmazonMQ::ConfigurationAssociation: { use: ['amazonmq:Broker.configuration'], evidence: inferred, source: schemas }
 AWS::CloudFormation::CustomResource: { use: ['cloudformation:CustomResourceEmulator'], evidence: inferred, source: schemas }

@@ -2,7 +2,7 @@
 #
 # Where resources exist, what identifies them and what is lost with them; see docs/user/protecting-data.md.
 #
-# The entries are model-written, from the services' API references. provider/build.rs compiles this file, and the
+# The entries are model-written, from the services' API references. crates/lifecycle/build.rs compiles this file, and the
 # provider's tests check every type against the metadata.
 
 # Services and types whose resources belong to no region. A change of region leaves them alone.

@@ -4,7 +4,7 @@
 # A name that a service accepts must stay as the Go provider generates it, so a pattern rejects only what its source forbids.
 # Lengths, letter case and separators belong in name-limits.yaml. The patterns of service-names.tsv apply as well.
 #
-# The rows are model-written. provider/build.rs compiles this file, and the provider's tests check it against the metadata.
+# The rows are model-written. crates/lifecycle/build.rs compiles this file, and the provider's tests check it against the metadata.
 
 AWS::ApiGateway::Model: { pattern: '^[a-zA-Z0-9]+$', evidence: inferred, source: 'boto/botocore botocore/data/apigateway, CreateModel' }
 AWS::ApiGateway::Stage: { pattern: '^[\w-]+$', evidence: inferred, source: 'boto/botocore botocore/data/apigateway, CreateStage' }

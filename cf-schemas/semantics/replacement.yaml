@@ -4,7 +4,7 @@
 #
 # A replacement deletes first unless the unique name changes or the type is unconstrained, and no exclusive value stays.
 # The entries are model-written from knowledge of the services and have not been verified against AWS.
-# provider/build.rs compiles this file, and the provider's tests check every type and path against the metadata.
+# crates/lifecycle/build.rs compiles this file, and the provider's tests check every type and path against the metadata.
 
 # Types without a unique name: two resources with the same inputs can coexist.
 unconstrained:

@@ -21,7 +21,7 @@
 # `evidence` is `seen` if the source reports that a read returns foreign entries, and `inferred` otherwise. The rows are
 # model-written, from a search of all schemas for types whose properties, name or permissions match another type's list.
 # "Recording" refers to the reads that go-to-k/cdk-real-drift recorded, and "classify.ts" to its src/diff/classify.ts.
-# provider/build.rs compiles this file, and the provider's tests check every type and path against the metadata.
+# crates/lifecycle/build.rs compiles this file, and the provider's tests check every type and path against the metadata.
 
 - type: AWS::AccessAnalyzer::Analyzer
   path: ArchiveRules

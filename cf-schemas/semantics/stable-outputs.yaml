@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schemas/stable-outputs.json
 #
 # Top-level outputs, by SDK name, that stay known in the preview of an update. The entries follow the services' documentation.
-# provider/build.rs compiles this file, and the provider's tests check the per-type entries against the metadata.
+# crates/lifecycle/build.rs compiles this file, and the provider's tests check the per-type entries against the metadata.
 
 # Fixed at creation in every type.
 always:

@@ -5,7 +5,7 @@
 # The entries are model-written. `evidence` is `seen` if the source reports the behavior on AWS, `handler` if it was read
 # in the handler's source (`repository@commit module file`), and `inferred` if it follows from other code or documentation.
 # Entries without a source are inferred from the services' API behavior.
-# provider/build.rs compiles this file, and the provider's tests check every type and property against the metadata.
+# crates/lifecycle/build.rs compiles this file, and the provider's tests check every type and property against the metadata.
 
 # Types whose create calls an API that also updates. The provider does not send the create if the name is taken.
 overwriting:

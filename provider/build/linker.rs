@@ -22,7 +22,7 @@ pub fn configure() {
 }
 
 /// Whether a program links with `option` and then runs.
-fn is_supported(option: &str) -> crate::Result<bool> {
+fn is_supported(option: &str) -> Result<bool, Box<dyn std::error::Error>> {
     let program = Path::new(&var("OUT_DIR")?).join("linker_probe");
     let source = program.with_extension("rs");
     std::fs::write(&source, r#"fn main() { println!("{:?}", std::env::args()); }"#)?;

@@ -4,17 +4,17 @@
 //! knows the program, so it stores the state that a create from that program would have left, and the first `up` finds no
 //! difference. The items are `pub` only for the converter.
 
+use aws::clock;
+use lifecycle::SchemaSource;
+use lifecycle::model::existence;
+use lifecycle::model::place::{Object, Place};
+use lifecycle::state::stored::StoredState;
+use lifecycle::state::stored::annotations::{self, Annotations, Takeover};
+use lifecycle::state::stored::first_program::{self, AssumedPaths};
 use metadata::view::Resource;
 use value::{Map, Value};
 
-use crate::lifecycle::SchemaSource;
-use crate::model::existence;
-use crate::model::place::{Object, Place};
-use crate::process::clock;
 use crate::resources::custom;
-use crate::state::stored::StoredState;
-use crate::state::stored::annotations::{self, Annotations, Takeover};
-use crate::state::stored::first_program::{self, AssumedPaths};
 
 /// What the engine stores for an adopted resource.
 pub struct Adopted {

@@ -1,10 +1,9 @@
 //! The generated data that the provider serves.
 
 use cfn::bundle::Bundle;
+use lifecycle::diagnostics::regions;
+use lifecycle::model::requests::{Code, Failure};
 use metadata::view::Resource;
-
-use crate::diagnostics::regions;
-use crate::model::requests::{Code, Failure};
 
 /// The resource types of the built-in package, with their schemas, rules and regions.
 #[derive(Debug, Clone, Copy)]

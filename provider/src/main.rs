@@ -3,6 +3,7 @@
 use std::process::ExitCode;
 use std::sync::OnceLock;
 
+use lifecycle::diagnostics::commands;
 use protocol::engine::EngineClient;
 use protocol::plugin::{self, GrpcService, Plugin};
 use protocol::schema::WithSchema;
@@ -22,6 +23,8 @@ const OPEN_FILE_LIMIT: u64 = 65_536;
 static RUN: OnceLock<(InFlight, Option<String>)> = OnceLock::new();
 
 fn main() -> ExitCode {
+    let home = std::env::home_dir().filter(|_| cfg!(unix));
+    commands::set_executable(&std::env::current_exe().unwrap_or_default(), home.as_deref());
     if std::env::args_os().nth(1).is_some_and(|argument| cli::is_command(&argument)) {
         return cli::run(Catalog::built_in());
     }

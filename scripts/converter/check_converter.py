@@ -35,13 +35,13 @@ from expected_failures import ExpectedFailures
 #          generated names
 # types    strict `tsc` passes, and the Python compiles; unless they import an export, both register the same inputs
 #          under mocks
-# strings  YAML, Python and TypeScript send exactly the strings of converter/tests/strings.yaml
-# names    `types` passes for converter/tests/names.yaml, whose names are keywords or attributes
+# strings  YAML, Python and TypeScript send exactly the strings of crates/converter/tests/strings.yaml
+# names    `types` passes for crates/converter/tests/names.yaml, whose names are keywords or attributes
 # inputs   Python and TypeScript are generated for an object in every free-form input of AWS's schemas
 # go       after the manual's `gofmt` command, enough programs pass `go build`; the others are printed but not listed
 STEPS = ("bind", "deploy", "compare", "types", "strings", "names", "inputs", "go")
-STRINGS = "converter/tests/strings.yaml"
-NAMES = "converter/tests/names.yaml"
+STRINGS = "crates/converter/tests/strings.yaml"
+NAMES = "crates/converter/tests/names.yaml"
 TYPE_CHECKED_TEMPLATES = 50
 GO_TEMPLATES = 100
 # Pulumi's generator breaks many programs. This is the measured share, less a margin for the choice of the sample.

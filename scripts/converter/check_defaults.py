@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks converter/data/defaults.tsv against recordings of real AWS, without the emulator or its data.
+"""Checks crates/converter/data/defaults.tsv against recordings of real AWS, without the emulator or its data.
 
 RECORDINGS has the format that scripts/emulator-facts.py describes. The cases of a row are the recordings that omit its
 property and to which no earlier row applies. A row fails unless at least half of its cases have its value.
@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
-TABLE = Path(__file__).resolve().parents[2] / "converter/data/defaults.tsv"
+TABLE = Path(__file__).resolve().parents[2] / "crates/converter/data/defaults.tsv"
 
 
 class Row(NamedTuple):

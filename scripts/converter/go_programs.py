@@ -21,7 +21,7 @@ from corpus import ROOT, TOOLS, Case, Failure, cause_of
 from languages import VERSION, slim_schema
 
 MODULE = ROOT / "tools/check-sdk/go"
-# The command that converter/README.md gives for the output of `pulumi convert`.
+# The command that crates/converter/README.md gives for the output of `pulumi convert`.
 REMOVE_EMPTY_INPUTS = ("gofmt", "-w", "-r", "f(ctx, map[string]interface{}{}, o) -> f(ctx, o)", ".")
 # Optimizing the SDK would take minutes.
 BUILD = (str(ROOT / "scripts/go.sh"), "build", "-gcflags=github.com/pulumi/pulumi-aws-native/...=-N -l -dwarf=false")

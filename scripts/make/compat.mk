@@ -181,7 +181,7 @@ interop: pulumi generate ## Switch stacks to the Go provider and back: PEER=DIR 
 .PHONY: interop-yaml
 interop-yaml: tools generate ## Switch stacks to the reference YAML host and back [PROGRAMS=DIRS]
 	@$(BUILD) --bins
-	@python3 -B scripts/yaml-host/interop.py $(TARGET)/debug $(or $(PROGRAMS),yaml/tests/interop examples/network)
+	@python3 -B scripts/yaml-host/interop.py $(TARGET)/debug $(or $(PROGRAMS),crates/yaml/tests/interop examples/network)
 	@python3 -B scripts/yaml-host/rejection.py $(TARGET)/debug
 
 .PHONY: conformance

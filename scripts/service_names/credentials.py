@@ -11,7 +11,7 @@ Needs the schemas that `make generate` downloads. The last column of the table g
 Write-only properties and parts of the primary identifier are never listed. botocore also marks names, addresses and
 prompts. credentials-review.tsv excludes those, each line with a reason; its decisions are model-labelled.
 
-provider/src/state/credentials.rs marks the values in checked inputs, stored state, previews and the results of
+crates/lifecycle/src/state/credentials.rs marks the values in checked inputs, stored state, previews and the results of
 getters, and the RPC log redacts them. The package schema only names them in the resource's description. If it set
 their `secret` flag, generated SDKs would mark stored values without a write, and differ from the published ones.
 """

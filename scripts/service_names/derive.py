@@ -89,7 +89,7 @@ def string_inputs() -> dict[str, list[str]]:
 
 
 def auto_named(type_name: str, inputs: list[str]) -> str | None:
-    """Mirrors `find` in lowering/src/lower/autoname.rs. A test of the provider checks each row's property."""
+    """Mirrors `find` in crates/lowering/src/lower/autoname.rs. A test of the provider checks each row's property."""
     resource, by_key = key(type_name.split("::")[2]), {key(name): name for name in inputs}
     suffixed = [by_key[name] for start in range(len(resource)) if (name := resource[start:] + "name") in by_key]
     return by_key.get("name") or by_key.get(resource + "name") or (suffixed[0] if len(suffixed) == 1 else None)

@@ -16,7 +16,7 @@ import grpc
 from harness import HOST, ROOT, TOOLS, progress, server
 from pulumi.runtime.proto.testing import language_pb2 as testing_pb2
 
-UNSUPPORTED = ROOT / "yaml/tests/conformance/unsupported.tsv"
+UNSUPPORTED = ROOT / "crates/yaml/tests/conformance/unsupported.tsv"
 GRPC_OPTIONS = [("grpc.max_receive_message_length", 1 << 30), ("grpc.enable_http_proxy", 0)]
 TIMEOUT_SECONDS = 180
 

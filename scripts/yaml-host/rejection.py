@@ -78,8 +78,8 @@ def write_plugin(project: Path) -> None:
 
 
 def manual_examples() -> list[str]:
-    section = (ROOT / "yaml/README.md").read_text().split("\n## Extensions\n")[1].split("\n## ")[0]
-    operators = (ROOT / "yaml/tests/operators.md").read_text()
+    section = (ROOT / "crates/yaml/README.md").read_text().split("\n## Extensions\n")[1].split("\n## ")[0]
+    operators = (ROOT / "crates/yaml/tests/operators.md").read_text()
     examples = re.findall(r"```yaml\n(.*?)```", section + operators, re.DOTALL)
     # An included file is not a program.
     return [example for example in examples if "fn::pulumi:" in example]

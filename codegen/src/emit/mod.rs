@@ -1,6 +1,6 @@
 //! Renders the generator's output as the files of the `generated` crate.
 //!
-//! Output is deterministic and stays in memory; `commands/output.rs` writes it.
+//! Output is deterministic and stays in memory; `codegen/src/commands/output.rs` writes it.
 
 pub mod index;
 pub mod names;

@@ -339,11 +339,11 @@ aws-native:zoo:CageRule.vpcId  (property)
   schema  AWS::Zoo::Cage: cage.json #/definitions/Rule/properties/VPCId
 
 naming rules
-  property-name: acronyms are lowered, then the first letter (cfn/src/naming.rs)
+  property-name: acronyms are lowered, then the first letter (crates/cfn/src/naming.rs)
 
 type derivation
   #/definitions/Rule/properties/VPCId → string
-    one-type: the only type that the schema names (lowering/src/lower/types.rs)
+    one-type: the only type that the schema names (crates/lowering/src/lower/types/mod.rs)
 
 marks
   required                        yes  listed in required of the object  (#/definitions/Rule/required/0)

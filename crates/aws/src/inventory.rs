@@ -1,8 +1,9 @@
 //! The reads with which the converter discovers an account. The items are `pub` only for the converter.
 
+use lifecycle::cloud::CloudErrorKind;
+use lifecycle::model::requests::Failure;
 use serde_json::{Map as JsonMap, Value as Json};
 
-use super::cloud_control::CloudErrorKind;
 use super::cloud_control::api::{Api as _, RequestError};
 use super::cloud_control::sdk::{SdkApi, request_error};
 use super::identity::Session;
@@ -10,7 +11,6 @@ use super::rate_limit::{self, RateLimiter};
 use super::service_table::Service;
 use super::services::{Encoding, Services};
 use crate::config::Configuration;
-use crate::model::requests::Failure;
 
 /// A throttled call returns early, so that the converter can slow down its service alone.
 const MAX_ATTEMPTS: u32 = 3;
@@ -155,7 +155,7 @@ impl Inventory {
     /// Whether resources of a CloudFormation type belong to no region.
     #[must_use]
     pub fn is_global(type_name: &str) -> bool {
-        crate::model::existence::is_global(type_name)
+        lifecycle::model::existence::is_global(type_name)
     }
 }
 

@@ -1,23 +1,38 @@
-//! Clients for AWS, their credentials, and the journal of unfinished creates, events and uploads.
+//! The provider's clients for AWS, with their settings and credentials, and the journal of unfinished requests.
+//!
+//! A module may import only modules that are listed before it.
+//!
+//! | modules | purpose |
+//! |---|---|
+//! | `clock`, `causes` | the wall clock; the chain of an error's causes |
+//! | `partition`, `service_table` | AWS's partitions; the names and endpoints of services |
+//! | `config` | the provider's settings, parsed without I/O |
+//! | `rate_limit`, `http` | the pace of requests; their transport and retries |
+//! | `identity` | profiles, credentials and the account |
+//! | `journal`, `records` | unfinished creates, events and uploads; all that a run records |
+//! | `cloud_control` | the implementation of `lifecycle`'s `CloudControl`, with polling, retries and read-back |
+//! | `services` | a few operations of S3, EC2, SSM, Lambda, CloudFormation and others |
+//! | `inventory` | the reads of a discovery |
 
 mod causes;
+pub mod clock;
 pub mod cloud_control;
-pub(crate) mod denial;
-pub(crate) mod http;
+pub mod config;
+pub mod http;
 pub mod identity;
 mod inventory;
 pub mod journal;
-pub(crate) mod partition;
-pub(crate) mod rate_limit;
+pub mod partition;
+pub mod rate_limit;
 pub mod records;
 mod service_table;
-pub(crate) mod services;
+pub mod services;
 
 pub use inventory::{DefaultNetwork, Inventory};
 pub use services::{CloudFormation, Encoding};
 
 /// The clients of one region.
-pub(crate) struct Clients {
-    pub(crate) cloud: cloud_control::AwsCloud,
-    pub(crate) services: services::Services,
+pub struct Clients {
+    pub cloud: cloud_control::AwsCloud,
+    pub services: services::Services,
 }

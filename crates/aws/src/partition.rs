@@ -2,7 +2,7 @@
 
 /// A group of regions that share an ARN prefix and a domain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Partition {
+pub struct Partition {
     pub name: &'static str,
     pub dns_suffix: &'static str,
     pub dual_stack_dns_suffix: &'static str,
@@ -24,7 +24,7 @@ impl Partition {
     pub(super) const GOV_CLOUD: Self = Self::new("aws-us-gov", "amazonaws.com", "api.aws");
 
     /// Returns the partition of a region. An unknown region is commercial, as in the AWS SDKs.
-    pub(crate) fn of(region: &str) -> Self {
+    pub fn of(region: &str) -> Self {
         BY_PREFIX
             .iter()
             .find(|(prefix, _)| region.starts_with(prefix))

@@ -2,24 +2,26 @@
 
 use std::path::PathBuf;
 
-use super::journal::claims::Claims;
+use lifecycle::diagnostics::commands::ProviderFlags;
+use lifecycle::model::shared_lists::SharedList;
+use lifecycle::records::Records;
+use lifecycle::step::Steps;
+
+use super::journal::claims::{Claims, Fact};
 use super::journal::uploads::Uploads;
 use super::journal::{Journal, Place};
-use crate::diagnostics::commands::ProviderFlags;
-use crate::inputs::autoname::origin::CheckedName;
-use crate::process::clock::Clock;
-use crate::step::Steps;
+use crate::clock::Clock;
 
 /// The records of one run. The default ones persist nothing.
 #[derive(Debug, Default)]
 pub struct RunRecords {
     /// The running creates and events, for the next process.
     pub journal: Journal,
-    pub(crate) steps: Steps,
-    pub(crate) uploads: Uploads,
-    pub(crate) claims: Claims,
+    pub steps: Steps,
+    pub uploads: Uploads,
+    pub claims: Claims,
     /// The flags that address this provider in the commands that messages print.
-    pub(crate) flags: ProviderFlags,
+    pub flags: ProviderFlags,
 }
 
 impl RunRecords {
@@ -33,14 +35,39 @@ impl RunRecords {
         }
     }
 
-    /// Records the name that Check has found for a resource.
-    pub fn set_name(&self, urn: &str, name: Option<CheckedName>) {
-        self.steps.with(urn, |step| step.name = name);
-    }
-
     /// Ends the run. Returns warnings about resources that the state may lack, each once.
-    pub(crate) fn finish(&self) -> Vec<String> {
+    pub fn finish(&self) -> Vec<String> {
         self.claims.end_run();
         self.journal.finish()
+    }
+}
+
+impl Records for RunRecords {
+    fn steps(&self) -> &Steps {
+        &self.steps
+    }
+
+    fn flags(&self) -> ProviderFlags {
+        self.flags.clone()
+    }
+
+    fn is_deployment(&self) -> bool {
+        self.claims.is_deployment()
+    }
+
+    fn id(&self) -> Option<String> {
+        self.claims.run_id()
+    }
+
+    fn interrupted_name(&self, urn: &str, property: &str) -> Option<String> {
+        self.journal.name(urn, property)
+    }
+
+    fn announce_item(&self, list: &SharedList, owner: &str, item: &str) {
+        self.claims.announce(Fact::refreshed_item(list, owner, item));
+    }
+
+    fn has_item(&self, list: &SharedList, owner: &str, item: &str) -> bool {
+        self.claims.holds(&Fact::refreshed_item(list, owner, item))
     }
 }

@@ -139,8 +139,9 @@ impl Service {
 
 #[cfg(test)]
 mod tests {
+    use lifecycle::model::existence::StampCall;
+
     use super::*;
-    use crate::model::existence::StampCall;
 
     /// The hosts are those of botocore's endpoint rules.
     #[test]

@@ -29,3 +29,6 @@ pub use location::{escape_token, unescape_token};
 pub use path::{PropertyPath, Segment};
 pub use schema::{Node, ResourceSchema};
 pub use type_name::TypeName;
+
+/// The keyword that marks the rebuilt schema of a retired resource, so that Check can warn about it.
+pub const RETIRED_KEYWORD: &str = "x-retired";

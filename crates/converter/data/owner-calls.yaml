@@ -2,7 +2,7 @@
 # The names and page sizes are those of botocore's service models.
 #
 #   types       Without `AWS::`.
-#   action      The IAM action, which is also the operation. converter/src/discover/calls.rs has the services.
+#   action      The IAM action, which is also the operation. crates/converter/src/discover/calls.rs has the services.
 #   path        The path of the URL, for a REST API.
 #   parameters  The constant parameters.
 #   each        A property of the resources, which is a parameter too. The call is repeated for each of its values.
@@ -10,7 +10,7 @@
 #   id          The identifier of the resource, or one of its parts.
 #   account     The owning account, or the name of a publisher.
 #   manager     The name of the service that manages the resource.
-#   managed-if  Conditions (see converter/src/discover/conditions.rs) under which an unnamed service does.
+#   managed-if  Conditions (see crates/converter/src/discover/conditions.rs) under which an unnamed service does.
 #   region      The region of the original, if the resource is a copy.
 
 - {types: [EC2::DHCPOptions], action: "ec2:DescribeDhcpOptions", parameters: {MaxResults: 1000},

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use super::tokens::{option, strings};
 use crate::Evidence;
 
-const SERVICE_NAMES: &str = include_str!("../../cf-schemas/semantics/service-names.tsv");
+const SERVICE_NAMES: &str = include_str!("../../../cf-schemas/semantics/service-names.tsv");
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]

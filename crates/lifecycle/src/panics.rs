@@ -9,7 +9,7 @@ thread_local! {
 }
 
 /// Runs `code` and returns `None` if it panics. The panic hook does not report such a panic as a bug.
-pub(crate) fn caught<T>(code: impl FnOnce() -> T) -> Option<T> {
+pub fn caught<T>(code: impl FnOnce() -> T) -> Option<T> {
     let was_catching = IS_CATCHING.replace(true);
     let result = catch_unwind(AssertUnwindSafe(code));
     IS_CATCHING.set(was_catching);
@@ -17,7 +17,7 @@ pub(crate) fn caught<T>(code: impl FnOnce() -> T) -> Option<T> {
 }
 
 /// Whether a panic on this thread would be handled by [`caught`].
-pub(crate) fn is_caught() -> bool {
+pub fn is_caught() -> bool {
     IS_CATCHING.get()
 }
 

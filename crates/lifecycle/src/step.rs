@@ -17,7 +17,7 @@ use crate::state::stored::annotations::Predecessor;
 
 /// Why the engine sends a Diff.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum DiffKind {
+pub enum DiffKind {
     /// After a Check, for the program's resource.
     Program,
     /// For a dependent of a resource that is about to be deleted first. A replacement follows without another Diff.
@@ -28,7 +28,7 @@ pub(crate) enum DiffKind {
 
 impl DiffKind {
     /// The commands for a message of this Diff. Only the program's has a URN that surely names the stack.
-    pub(crate) fn pulumi(self, urn: &Urn) -> Pulumi<'_> {
+    pub fn pulumi(self, urn: &Urn) -> Pulumi<'_> {
         match self {
             Self::Program => Pulumi::for_step(urn),
             Self::Probe | Self::Refresh => Pulumi::UNKNOWN_STACK,
@@ -37,27 +37,27 @@ impl DiffKind {
 }
 
 #[derive(Default)]
-pub(crate) struct Step {
+pub struct Step {
     /// The name that the latest Check returned.
-    pub(crate) name: Option<CheckedName>,
+    pub name: Option<CheckedName>,
     /// Whether the latest Diff carried a resource that no read has found.
-    pub(crate) is_missing: bool,
+    pub is_missing: bool,
     /// Between a refresh's Read and its Diff, by id: the inputs with the drift of the stored outputs and of the new read.
     /// That Diff gets only the new outputs.
-    pub(crate) drift: HashMap<String, [Map; 2]>,
+    pub drift: HashMap<String, [Map; 2]>,
     /// Between a refresh's Read of a failed create and the Create of a forced replacement, which has no Diff: the resources
     /// that the failed one has replaced.
-    pub(crate) originals: Vec<Predecessor>,
+    pub originals: Vec<Predecessor>,
     /// What the latest Check or Diff has shown of the current entry, for the Check that announces its replacement.
-    pub(crate) seen: Option<Seen>,
+    pub seen: Option<Seen>,
     /// Between a Check and its Diff: the new findings in the inputs.
-    pub(crate) findings: Vec<CheckFailure>,
+    pub findings: Vec<CheckFailure>,
     /// Whether this run has imported the resource. A preview does not store that record, so no consent can name it.
-    pub(crate) is_imported: bool,
+    pub is_imported: bool,
     /// The id and the outputs that a failed Update has left.
-    pub(crate) failed_update: Option<(String, Map)>,
+    pub failed_update: Option<(String, Map)>,
     /// The consent that the first refused Delete has printed.
-    pub(crate) printed_consent: Option<String>,
+    pub printed_consent: Option<String>,
     /// Between a Check and its Diff: whether an input is unknown as a whole.
     check: Option<bool>,
     /// Whether the latest Create, Update or import has not succeeded, or was a dry run.
@@ -66,7 +66,7 @@ pub(crate) struct Step {
 }
 
 /// A resource option can replace a resource although no Diff has reported that. The only sign is a second Check.
-pub(crate) enum Seen {
+pub enum Seen {
     /// A Check has carried these old inputs. If no Diff follows, `replaceWith` or a similar option applies.
     Inputs(Map),
     /// Diff has planned an update, of which `replaceOnChanges` can make a replacement.
@@ -74,25 +74,25 @@ pub(crate) enum Seen {
 }
 
 /// The replacement of a record, as a Diff has seen it.
-pub(crate) struct Replacement {
-    pub(crate) record: Record,
+pub struct Replacement {
+    pub record: Record,
     /// The top-level inputs that cause it.
-    pub(crate) causes: Vec<String>,
+    pub causes: Vec<String>,
     /// Whether values that a preview does not know may be its only cause.
-    pub(crate) is_uncertain: bool,
+    pub is_uncertain: bool,
     /// If it deletes first: the reasons to expect that AWS rejects its create.
-    pub(crate) findings: Vec<String>,
+    pub findings: Vec<String>,
 }
 
 /// The facts about a Cloud Control resource in the state that decide whether it may be lost.
-pub(crate) struct Record {
-    pub(crate) type_name: String,
-    pub(crate) id: String,
-    pub(crate) region: String,
-    pub(crate) created_at: Option<f64>,
-    pub(crate) class: Option<Class>,
+pub struct Record {
+    pub type_name: String,
+    pub id: String,
+    pub region: String,
+    pub created_at: Option<f64>,
+    pub class: Option<Class>,
     /// Whether its create never finished, so that the engine has given it to no dependent.
-    pub(crate) is_unfinished: bool,
+    pub is_unfinished: bool,
 }
 
 #[derive(Default)]
@@ -106,34 +106,34 @@ enum Phase {
 
 /// What Diff has found out about the current entry.
 #[derive(Clone, Default)]
-pub(crate) struct Planned {
-    pub(crate) id: String,
+pub struct Planned {
+    pub id: String,
     /// Whether a replacement may follow, which `replaceOnChanges` can make of any change.
-    pub(crate) may_replace: bool,
+    pub may_replace: bool,
     /// The error for such a replacement.
-    pub(crate) refusal: Option<String>,
+    pub refusal: Option<String>,
     /// The entry itself, if a later revert may need it and it is not deleted first.
-    pub(crate) current: Option<Predecessor>,
+    pub current: Option<Predecessor>,
     /// The resources that the entry has replaced, the latest first.
-    pub(crate) earlier: Vec<Predecessor>,
-    pub(crate) ignore_changes: Vec<String>,
+    pub earlier: Vec<Predecessor>,
+    pub ignore_changes: Vec<String>,
     /// Whether a Create may take one of `earlier` back, which a forced replacement must not.
-    pub(crate) may_revert: bool,
-    pub(crate) take_back: Option<Predecessor>,
+    pub may_revert: bool,
+    pub take_back: Option<Predecessor>,
     /// The ids of the originals in the entry's region that the program's inputs fit.
-    pub(crate) wanted: Vec<String>,
+    pub wanted: Vec<String>,
     /// Whether the entry stays in another region than the provider's.
-    pub(crate) is_elsewhere: bool,
+    pub is_elsewhere: bool,
 }
 
 impl Step {
-    pub(crate) fn checked(&mut self, inputs: &Map) {
+    pub fn checked(&mut self, inputs: &Map) {
         self.check = Some(has_unknown_input(inputs));
         self.failed_update = None;
         self.is_incomplete = false;
     }
 
-    pub(crate) fn classify(&self, news: &Map) -> DiffKind {
+    pub fn classify(&self, news: &Map) -> DiffKind {
         match (self.check, has_unknown_input(news)) {
             (Some(true), _) | (Some(false), false) => DiffKind::Program,
             (_, true) => DiffKind::Probe,
@@ -142,7 +142,7 @@ impl Step {
     }
 
     /// Records a Diff, and returns its kind.
-    pub(crate) fn diffed(&mut self, news: &Map) -> DiffKind {
+    pub fn diffed(&mut self, news: &Map) -> DiffKind {
         let kind = self.classify(news);
         self.check = None;
         self.seen = None;
@@ -153,23 +153,23 @@ impl Step {
         kind
     }
 
-    pub(crate) fn planned(&mut self, plan: Planned) {
+    pub fn planned(&mut self, plan: Planned) {
         self.phase = Phase::Planned(Box::new(plan));
     }
 
     /// Records the start of a Create, an Update or an import's Read, so that any early return counts as a failure.
-    pub(crate) fn started(&mut self) {
+    pub fn started(&mut self) {
         self.seen = None;
         self.is_incomplete = true;
     }
 
     /// Records the success of that call. A dry run has none: if a Delete follows it, the engine has skipped the step.
-    pub(crate) fn succeeded(&mut self) {
+    pub fn succeeded(&mut self) {
         self.is_incomplete = false;
         self.failed_update = None;
     }
 
-    pub(crate) fn failed_outputs(&self, id: &str) -> Option<Map> {
+    pub fn failed_outputs(&self, id: &str) -> Option<Map> {
         self.failed_update.as_ref().filter(|(own, _)| own == id).map(|(_, outputs)| outputs.clone())
     }
 
@@ -187,18 +187,18 @@ impl Step {
         replaced
     }
 
-    pub(crate) fn deleted(&mut self, id: &str) {
+    pub fn deleted(&mut self, id: &str) {
         if let Phase::Planned(plan) = &mut self.phase {
             plan.current.take_if(|current| current.id == id);
         }
     }
 
-    pub(crate) fn plan(&self) -> Option<Planned> {
+    pub fn plan(&self) -> Option<Planned> {
         if let Phase::Planned(plan) = &self.phase { Some(Planned::clone(plan)) } else { None }
     }
 
     /// Whether this run has shown that the entry `id` is no longer the current one.
-    pub(crate) fn is_replaced(&self, id: &str) -> bool {
+    pub fn is_replaced(&self, id: &str) -> bool {
         match &self.phase {
             Phase::Planned(plan) => plan.id != id,
             Phase::Written(_) => true,
@@ -207,11 +207,11 @@ impl Step {
     }
 
     /// Whether a Delete of the entry `id` precedes the Create of a replacement that this process has checked.
-    pub(crate) fn is_deleted_first(&self, id: &str) -> bool {
+    pub fn is_deleted_first(&self, id: &str) -> bool {
         matches!(self.seen, Some(Seen::Inputs(_))) && !self.is_replaced(id)
     }
 
-    pub(crate) fn is_failed_or_skipped(&self) -> bool {
+    pub fn is_failed_or_skipped(&self) -> bool {
         self.is_incomplete
     }
 }
@@ -222,16 +222,16 @@ fn has_unknown_input(inputs: &Map) -> bool {
 
 /// A replaced resource that may still have its name.
 #[derive(Clone)]
-pub(crate) struct Namesake {
-    pub(crate) urn: Urn,
-    pub(crate) id: String,
+pub struct Namesake {
+    pub urn: Urn,
+    pub id: String,
     /// The id of the current entry, or `None` if this run replaces the resource.
-    pub(crate) replaced_by: Option<String>,
+    pub replaced_by: Option<String>,
 }
 
 /// The steps of one provider process.
 #[derive(Default)]
-pub(crate) struct Steps(Mutex<Table>);
+pub struct Steps(Mutex<Table>);
 
 /// Some facts are not found by URN: an alias changes that, and a name passes from one resource to another.
 #[derive(Default)]
@@ -245,11 +245,11 @@ struct Table {
 }
 
 impl Steps {
-    pub(crate) fn with<T>(&self, urn: &str, call: impl FnOnce(&mut Step) -> T) -> T {
+    pub fn with<T>(&self, urn: &str, call: impl FnOnce(&mut Step) -> T) -> T {
         call(self.table().steps.entry(urn.to_owned()).or_default())
     }
 
-    pub(crate) fn written(&self, urn: &Urn, id: &str, has_failed: bool) {
+    pub fn written(&self, urn: &Urn, id: &str, has_failed: bool) {
         let Some(replaced) = self.with(urn.as_str(), |step| step.written(id)) else { return };
         let replaced = (urn.type_token().to_owned(), replaced);
         match has_failed {
@@ -258,23 +258,23 @@ impl Steps {
         };
     }
 
-    pub(crate) fn is_half_replaced(&self, urn: &Urn, id: &str) -> bool {
+    pub fn is_half_replaced(&self, urn: &Urn, id: &str) -> bool {
         self.table().half_replaced.contains(&(urn.type_token().to_owned(), id.to_owned()))
     }
 
-    pub(crate) fn add_taken_back<'a>(&self, references: impl IntoIterator<Item = &'a str>) {
+    pub fn add_taken_back<'a>(&self, references: impl IntoIterator<Item = &'a str>) {
         self.table().taken_back.extend(references.into_iter().map(str::to_owned));
     }
 
-    pub(crate) fn is_taken_back(&self, reference: &str) -> bool {
+    pub fn is_taken_back(&self, reference: &str) -> bool {
         self.table().taken_back.contains(reference)
     }
 
-    pub(crate) fn add_namesake(&self, resource: Resource, inputs: &Map, namesake: Namesake) {
+    pub fn add_namesake(&self, resource: Resource, inputs: &Map, namesake: Namesake) {
         self.table().namesakes.extend(name(resource, inputs).map(|name| (name, namesake)));
     }
 
-    pub(crate) fn namesake(&self, resource: Resource, inputs: &Map) -> Option<Namesake> {
+    pub fn namesake(&self, resource: Resource, inputs: &Map) -> Option<Namesake> {
         self.table().namesakes.get(&name(resource, inputs)?).cloned()
     }
 

@@ -1,6 +1,6 @@
 //! The equivalents in `aws-native` of the names of the classic `aws` package.
 
-const TABLE: &str = include_str!("../../cf-schemas/semantics/classic.tsv");
+const TABLE: &str = include_str!("../../../cf-schemas/semantics/classic.tsv");
 
 /// The ways to write either package, folded.
 const CLASSIC_PACKAGE: [&str; 2] = ["aws", "pulumiaws"];

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result};
+use lifecycle::diagnostics::hints::shell_quote;
 
 use super::variable;
-use crate::diagnostics::hints::shell_quote;
 
 const FOLDER: &str = ".pulumi";
 

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use anyhow::{Result, ensure};
+use lifecycle::diagnostics::commands;
 use semver::Version;
 
 use super::plugin_cache::{is_running_build, is_this_provider};
@@ -10,7 +11,6 @@ use super::plugin_lookup::{Lookup, OTHER_VERSION, Origin, Plugin, is_enabled, is
 use super::project::Project;
 use super::sst::Sst;
 use super::{PROGRAM, VERSION, home, project_install};
-use crate::diagnostics::commands;
 
 /// The placeholder for a version that is not known, which `switch` finds by itself.
 const ANY_VERSION: &str = "VERSION";

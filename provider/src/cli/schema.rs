@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 use std::io::Write;
 
 use anyhow::{Context, Result, bail};
+use lifecycle::diagnostics::suggest::closest;
+use lifecycle::diagnostics::{newer, unsupported_types};
 use lowering::package::slim::select_services;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
 use super::VERSION;
 use crate::catalog::Catalog;
-use crate::diagnostics::suggest::closest;
-use crate::diagnostics::{newer, unsupported_types};
 
 type Entries<'a> = BTreeMap<&'a str, &'a RawValue>;
 

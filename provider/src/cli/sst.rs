@@ -8,13 +8,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
+use aws::config::lock;
+use lifecycle::diagnostics::commands;
+use lifecycle::diagnostics::hints::shell_quote;
 use semver::Version;
 
 use super::project::{PACKAGE, Project};
 use super::variable;
-use crate::config::lock;
-use crate::diagnostics::commands;
-use crate::diagnostics::hints::shell_quote;
 
 const CONFIG_FILE: &str = "sst.config.ts";
 const INSTALLED_SDK: &str = ".sst/platform/node_modules/@pulumi/aws-native/package.json";

@@ -5,16 +5,16 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
+use aws::config::StackSettings;
+use aws::config::lock::{self, Setting};
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::state::secrets::secret_if;
 use serde::Deserialize;
 use tokio::process::Command;
 use value::Map;
 
 use super::engine;
 use super::state::State;
-use crate::config::StackSettings;
-use crate::config::lock::{self, Setting};
-use crate::diagnostics::commands::Pulumi;
-use crate::state::secrets::secret_if;
 
 /// The limit for each command. The export of a large stack from a remote backend can take minutes.
 const TIMEOUT: Duration = Duration::from_secs(300);

@@ -4,6 +4,8 @@
 
 use std::collections::BTreeSet;
 
+use aws::config::inherit::default_provider_package;
+use aws::config::lock::{self, Setting};
 use semver::Version;
 use serde::Deserialize;
 use serde_json::Value as Json;
@@ -14,8 +16,6 @@ use super::plugin_cache::{is_this_provider, tolerant_version};
 use super::plugin_lookup::{Lookup, Origin, Plugin};
 use super::plugin_report::switch_advice;
 use super::project::PACKAGE;
-use crate::config::inherit::default_provider_package;
-use crate::config::lock::{self, Setting};
 use crate::published_sdk;
 use crate::resources::{custom, extension, object};
 

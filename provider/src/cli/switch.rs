@@ -5,6 +5,9 @@ use std::fs::{self, File};
 use std::io::Write;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
+use aws::config::lock::{self, Setting};
+use aws::config::old_sdk;
+use lifecycle::diagnostics::commands::Argument;
 use semver::Version;
 
 use super::plugin_cache::{binary_in, is_this_provider};
@@ -12,9 +15,6 @@ use super::project::{PACKAGE, Project};
 use super::stack::{Lock, Stack};
 use super::{PROGRAM, VERSION, doctor, parse_version, project_file, project_install};
 use crate::catalog::Catalog;
-use crate::config::lock::{self, Setting};
-use crate::config::old_sdk;
-use crate::diagnostics::commands::Argument;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct Arguments {

@@ -2,10 +2,9 @@
 
 use std::ops::RangeInclusive;
 
+use lifecycle::diagnostics::suggest;
+use lifecycle::model::requests::Failure;
 use value::{Map, Value};
-
-use crate::diagnostics::suggest;
-use crate::model::requests::Failure;
 
 #[derive(Clone, Copy)]
 pub(super) struct Arguments<'a>(pub &'a Map);

@@ -1,10 +1,10 @@
 //! Splits an IP block into subnets, like CloudFormation's `Fn::Cidr`.
 
 use ipnet::IpNet;
+use lifecycle::model::requests::Failure;
 use value::Value;
 
 use super::arguments::{Arguments, missing};
-use crate::model::requests::Failure;
 
 const MAX_COUNT: u32 = 256;
 

@@ -2,11 +2,11 @@
 
 use std::collections::HashMap;
 
+use lifecycle::model::requests::{Code, Failure};
 use serde_json::value::RawValue;
 use value::{Map, Value};
 
 use super::{Arguments, Context, not_found, outputs};
-use crate::model::requests::{Code, Failure};
 
 pub(super) async fn secret_version(arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {
     // A misspelled `versionStage` would silently select the current version.

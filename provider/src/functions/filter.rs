@@ -2,14 +2,14 @@
 //!
 //! A write-only property, such as a database's password, never matches, because AWS does not return it.
 
+use lifecycle::compare::{Comparison, Hidden, Tolerance};
+use lifecycle::model::place::{Object, Place, Shape};
+use lifecycle::model::requests::Failure;
+use lifecycle::model::tags;
 use metadata::view::{Property, Resource};
 use value::{Map, Value};
 
 use super::arguments::unknown;
-use crate::compare::{Comparison, Hidden, Tolerance};
-use crate::model::place::{Object, Place, Shape};
-use crate::model::requests::Failure;
-use crate::model::tags;
 
 /// The tag value that matches any value.
 const WILDCARD: &str = "*";

@@ -4,12 +4,12 @@
 //! other regions and the associations of main route tables. A search without a filter returns whatever AWS lists.
 
 use futures_util::future::try_join_all;
+use lifecycle::model::requests::Failure;
 use value::{Map, Value};
 
 use super::filter::Filter;
 use super::{Arguments, Context, getter, outputs};
-use crate::lifecycle::list::{Cursor, Query};
-use crate::model::requests::Failure;
+use crate::list::{Cursor, Query};
 
 const DEFAULT_LIMIT: u32 = 100;
 const DEFAULT_MAX_SCANNED: u32 = 1000;

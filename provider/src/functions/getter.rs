@@ -1,16 +1,16 @@
 //! Reads a resource by the parts of its primary identifier.
 
 use cfn::naming::to_sdk;
+use lifecycle::cloud::message_patterns::{MAIN_ASSOCIATION, REDIRECTED, contains_any};
+use lifecycle::cloud::{CloudControl, CloudError, CloudErrorKind, DEFAULT_DEADLINE, Model, Operation};
+use lifecycle::model::convert;
+use lifecycle::model::requests::Failure;
+use lifecycle::operations::{self, advice};
+use lifecycle::state::credentials;
 use metadata::view::{Resource, Type};
 use value::{Map, Value};
 
 use super::{Arguments, Context, not_found};
-use crate::aws::cloud_control::message_patterns::{MAIN_ASSOCIATION, REDIRECTED, contains_any};
-use crate::aws::cloud_control::{CloudControl, CloudError, CloudErrorKind, Model, Operation};
-use crate::lifecycle::advice;
-use crate::lifecycle::{self, Failure};
-use crate::model::convert;
-use crate::state::credentials;
 
 pub(super) async fn get(resource: Resource, arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {
     let names = resource.getter().into_iter().flat_map(|getter| getter.ids.iter());
@@ -40,15 +40,14 @@ fn is_foreign(error: &CloudError) -> bool {
 }
 
 async fn read(resource: Resource, id: &str, context: &Context<'_>) -> Result<Option<Model>, CloudError> {
-    let operation =
-        Operation { urn: "", type_name: resource.cfn_type(), deadline: lifecycle::DEFAULT_DEADLINE, secrets: None };
+    let operation = Operation { urn: "", type_name: resource.cfn_type(), deadline: DEFAULT_DEADLINE, secrets: None };
     context.cloud.read(&operation, id).await
 }
 
 fn to_outputs(resource: Resource, id: &str, model: Result<Option<Model>, CloudError>) -> Result<Option<Map>, Failure> {
     let model = model.map_err(|error| advice::to_failure(&error, advice::read(resource, id, &error)))?;
     let outputs = model.map(|model| convert::from_cfn(&model, resource.properties()));
-    outputs.transpose().map_err(|error| lifecycle::unconvertible(resource, &error))
+    outputs.transpose().map_err(|error| operations::unconvertible(resource, &error))
 }
 
 fn identifier_part(resource: Resource, name: &str, arguments: Arguments<'_>) -> Result<String, Failure> {
@@ -63,10 +62,11 @@ fn identifier_part(resource: Resource, name: &str, arguments: Arguments<'_>) -> 
         ))),
         // Cloud Control writes parts of other types as JSON.
         (Some(other), _) => {
-            let place =
-                crate::model::place::Object::of(resource).member(property.map_or(name, |property| property.name())).1;
+            let place = lifecycle::model::place::Object::of(resource)
+                .member(property.map_or(name, |property| property.name()))
+                .1;
             let json = convert::value_to_cfn(other, place, convert::Select::All);
-            let json = json.map_err(|error| lifecycle::unconvertible(resource, &error.under(name)))?;
+            let json = json.map_err(|error| operations::unconvertible(resource, &error.under(name)))?;
             Ok(json.unwrap_or_default().to_string())
         }
     }

@@ -1,11 +1,11 @@
 //! Finds one AMI.
 
+use aws::services::{Image, ImageQuery};
+use lifecycle::model::requests::{Code, Failure};
 use value::{Map, Value};
 
 use super::arguments::missing;
 use super::{Arguments, Context, outputs};
-use crate::aws::services::{Image, ImageQuery};
-use crate::model::requests::{Code, Failure};
 
 /// The number of names that the error for several matches lists.
 const MAX_NAMED: usize = 3;

@@ -1,12 +1,12 @@
 //! Looks up the account, Availability Zones, the default VPC, SSM parameters and CloudFormation exports.
 
+use aws::identity::IdentityError;
+use aws::partition::Partition;
+use aws::services::is_host_label;
+use lifecycle::model::requests::{Code, Failure};
 use value::{Map, Value};
 
 use super::{Arguments, Context, not_found, outputs};
-use crate::aws::identity::IdentityError;
-use crate::aws::partition::Partition;
-use crate::aws::services::is_host_label;
-use crate::model::requests::{Code, Failure};
 
 pub(super) async fn account_id(context: &Context<'_>) -> Result<Value, Failure> {
     context.session.account().await.map(Value::from).map_err(|error| {

@@ -3,18 +3,17 @@
 //! Two rules apply to all of them: an argument whose value is unknown gives an empty result without a call to AWS, and
 //! a secret argument makes every value of the result secret.
 
+use aws::cloud_control::AwsCloud;
+use aws::identity::Session;
+use aws::partition::Partition;
+use aws::services::Services;
+use lifecycle::diagnostics::commands::ProviderFlags;
+use lifecycle::model::requests::{Code, Failure};
 use metadata::view::Resource;
 use value::{Map, Value};
 
-use crate::aws::cloud_control::AwsCloud;
-use crate::aws::identity::Session;
-use crate::aws::partition::Partition;
-use crate::aws::services::Services;
 use crate::catalog::Catalog;
-use crate::diagnostics::commands::ProviderFlags;
-use crate::model::requests::{Code, Failure};
 use crate::resources::{custom, extension, object};
-
 use arguments::Arguments;
 pub(crate) use permissions::actions_by_operation;
 pub(crate) use results::SecretResults;

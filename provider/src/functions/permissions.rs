@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle::model::requests::Failure;
+use lifecycle::operations::advice;
 use metadata::view::{Operation, Resource};
 use serde_json::json;
 use value::{Map, Value};
 
 use super::arguments::{missing, unknown};
 use super::{Arguments, Context, Function, outputs};
-use crate::lifecycle::advice;
-use crate::model::requests::Failure;
 use crate::resources::{custom, extension, object};
 
 const OPERATIONS: [(&str, Operation); 5] = [

@@ -5,11 +5,10 @@
 use std::collections::BTreeSet;
 use std::sync::{PoisonError, RwLock};
 
+use lifecycle::diagnostics::redact::matcher::{MIN_SECRET_LENGTH, SecretMatcher};
+use lifecycle::diagnostics::redact::{self, document};
+use lifecycle::model::detector;
 use value::{Map, Value};
-
-use crate::diagnostics::redact::matcher::{MIN_SECRET_LENGTH, SecretMatcher};
-use crate::diagnostics::redact::{self, document};
-use crate::model::detector;
 
 /// A shorter secret is part of other strings by chance, so it must be the whole input.
 const MIN_PART_LENGTH: usize = 8;

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::aws::cloud_control::AwsCloud;
-use crate::lifecycle::advice;
-use crate::model::requests::{Code, Failure};
+use aws::cloud_control::AwsCloud;
+use lifecycle::model::requests::{Code, Failure};
+use lifecycle::operations::advice;
 
 pub(crate) use query::{Query, unsupported};
 use sessions::Position;

@@ -2,17 +2,15 @@
 
 use cfn::ResourceSchema;
 use cfn::list_inputs::ListHandlerSchema;
+use lifecycle::inputs::validate::{Given, Validation};
+use lifecycle::model::place::Object;
+use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::{convert, dynamic_type, nulls};
+use lifecycle::operations::unconvertible;
 use metadata::model;
 use metadata::view::{Operation, Resource, Type};
 use serde_json::Value as Json;
 use value::Map;
-
-use crate::inputs::validate::{Given, Validation};
-use crate::lifecycle::unconvertible;
-use crate::model::nulls;
-use crate::model::place::Object;
-use crate::model::requests::{Code, Failure};
-use crate::model::{convert, dynamic_type};
 
 /// A resource type that supports List, with the parent keys and filters for its list handler.
 #[derive(Clone)]

@@ -4,10 +4,10 @@ use std::collections::VecDeque;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use lifecycle::model::requests::Failure;
 use tokio::time::Instant;
 
 use super::{Cursor, ListResponse, Query};
-use crate::model::requests::Failure;
 
 const IDLE_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 const MAX_POSITIONS: usize = 1024;
@@ -126,7 +126,7 @@ mod tests {
 
     fn query() -> Query {
         Query {
-            resource: crate::model::dynamic_type::intern(&metadata::model::Resource::default()).unwrap(),
+            resource: lifecycle::model::dynamic_type::intern(&metadata::model::Resource::default()).unwrap(),
             model: None,
         }
     }

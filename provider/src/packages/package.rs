@@ -4,6 +4,8 @@ use std::collections::HashMap;
 use std::sync::{Arc, OnceLock};
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
+use lifecycle::inputs::validate::Schema;
+use lifecycle::model::dynamic_type;
 use lowering::Source;
 use lowering::package::tokens::PACKAGE;
 use lowering::source::semantics::Semantics;
@@ -13,8 +15,6 @@ use serde_json::json;
 
 use super::arguments::validate_identity;
 use super::{Arguments, Document, PackageError, parameter};
-use crate::inputs::validate::Schema;
-use crate::model::dynamic_type;
 
 /// Rules that match by property name also apply to types that this build does not know.
 const SEMANTICS: [(&str, &str); 3] = [

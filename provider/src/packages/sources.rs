@@ -6,12 +6,13 @@ use std::fs::{self, File};
 use std::io::{self, BufReader, Read};
 use std::path::{Path, PathBuf};
 
+use aws::config;
+use aws::identity::{self, Resolver};
+use aws::services::Services;
+
 use super::formats::Contents;
 use super::layout::{self, PROJECT_FILE};
 use super::{Arguments, MAX_SCHEMA_BYTES, PackageError};
-use crate::aws::identity::{self, Resolver};
-use crate::aws::services::Services;
-use crate::config;
 
 /// The schemas that have been read, and the number of bytes read, which is limited.
 #[derive(Debug, Default)]

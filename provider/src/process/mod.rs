@@ -1,6 +1,4 @@
-//! Process-wide facilities: the wall clock, the supported engines, logging and panic handling.
+//! Process-wide facilities: the supported engines and logging.
 
-pub(crate) mod clock;
 pub(crate) mod engine;
 pub mod log;
-pub(crate) mod panics;

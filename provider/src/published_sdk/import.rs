@@ -5,11 +5,11 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle::model::union;
 use metadata::view::{Properties, Resource, Type};
 use value::{Map, Value};
 
 use super::missing::{Missing, SDK_VERSION};
-use crate::model::union;
 
 /// Removes the inputs that the SDK lacks. Returns a warning if there are any, or if it lacks the whole type.
 /// `token` is the one that the import names, which may be the resource's alias.

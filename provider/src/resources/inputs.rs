@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::model::requests::{ChangeKind, CheckFailure, Code, Failure};
+use lifecycle::state::checkpoint;
 use value::{Map, PropertyPath, Value};
-
-use crate::diagnostics::commands::Pulumi;
-use crate::model::requests::{ChangeKind, CheckFailure, Code, Failure};
-use crate::state::checkpoint;
 
 /// Returns an input that is not null. Names match regardless of case, as in the Go provider.
 pub(super) fn field<'a>(inputs: &'a Map, name: &str) -> Option<&'a Value> {
@@ -67,7 +66,7 @@ pub(super) fn changes(names: &[&str], olds: &Map, news: &Map) -> BTreeMap<String
 }
 
 fn compare(path: &PropertyPath, old: Option<&Value>, new: Option<&Value>, changes: &mut BTreeMap<String, ChangeKind>) {
-    let kind = match (crate::model::place::present(old), crate::model::place::present(new)) {
+    let kind = match (lifecycle::model::place::present(old), lifecycle::model::place::present(new)) {
         (None, None) => return,
         (None, Some(_)) => ChangeKind::Add,
         (Some(_), None) => ChangeKind::Delete,

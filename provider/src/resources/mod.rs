@@ -5,9 +5,9 @@ pub(crate) mod extension;
 mod inputs;
 pub(crate) mod object;
 
+use lifecycle::model::resource_type::ResourceType;
 use value::Map;
 
-use crate::model::resource_type::ResourceType;
 use extension::Extension;
 
 /// The implementation behind a resource token.

@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
+use lifecycle::diagnostics::{newer, unsupported_types};
+use lifecycle::inputs::validate::Schema;
+use lifecycle::model::requests::Settings;
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::{Lifecycle, SchemaSource};
 use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, EncodeOptions};
 use tonic::Status;
 
 use super::configured::Configured;
 use super::{Provider, VERSION};
-use crate::diagnostics::{newer, unsupported_types};
-use crate::inputs::validate::Schema;
-use crate::lifecycle::{Lifecycle, SchemaSource};
-use crate::model::requests::Settings;
-use crate::model::resource_type::ResourceType;
 use crate::resources::extension::{self, Extension};
 use crate::resources::{Kind, custom, object};
 
@@ -79,7 +79,7 @@ impl Provider {
         resource_type: ResourceType,
         configured: Option<&'a Configured>,
     ) -> Lifecycle<'a> {
-        Lifecycle::new(resource_type, self, configured.map(|configured| &*configured.records))
+        Lifecycle::new(resource_type, self, configured.map(Configured::records))
     }
 
     pub(super) fn unknown_token(&self, noun: &str, token: &str) -> Status {

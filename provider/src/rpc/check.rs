@@ -3,6 +3,14 @@
 use std::fs::File;
 use std::io::{self, Read as _};
 
+use aws::clock;
+use aws::config::IgnoredRules;
+use lifecycle::Absence;
+use lifecycle::diagnostics::{newer, unsupported_types};
+use lifecycle::inputs::assets;
+use lifecycle::inputs::validate::rules::{Layout, Subject};
+use lifecycle::model::requests::{CheckRequest, CheckResult, EngineNaming, EngineNamingMode, FailureKind, Settings};
+use lifecycle::state::stored::{annotations, listed};
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
 use protocol::pulumirpc::check_request::AutonamingOptions;
 use protocol::pulumirpc::check_request::autonaming_options::Mode;
@@ -11,17 +19,8 @@ use value::{Map, Urn, Value};
 
 use super::configuration::check_failure;
 use super::{Provider, decode, pb, status};
-use crate::config::IgnoredRules;
-use crate::diagnostics::{newer, unsupported_types};
-use crate::inputs::validate::rules::{Layout, Subject};
-use crate::inputs::{assets, composite_ids};
-use crate::lifecycle::{Absence, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
-use crate::model::requests::FailureKind;
-use crate::process::clock;
-use crate::resources::Kind;
-use crate::resources::{custom, extension, object};
-use crate::stack::ForceDestroy;
-use crate::state::stored::{annotations, listed};
+use crate::resources::{Kind, custom, extension, object};
+use crate::stack::{ForceDestroy, composite_ids};
 
 impl Provider {
     pub(super) async fn check_resource(&self, request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -98,7 +97,7 @@ impl Provider {
                 lifecycle.check_in_place(&mut check, settings, absent)
             }
             Kind::Extension(extension) => {
-                extension.check(&mut check, settings, configured.map(|configured| &*configured.records))
+                extension.check(&mut check, settings, configured.map(|configured| configured.records()))
             }
             // The converter's import lacks the bucket, which the first program supplies.
             Kind::Custom if is_import => Ok(CheckResult { inputs: check.news, failures, ..CheckResult::default() }),
@@ -123,7 +122,7 @@ impl Provider {
             let ignored = configured.map(|configured| &configured.configuration.stack.ignored_rules);
             self.check_rules(kind, &urn, &olds, settings, ignored, &mut checked);
             if let Kind::Standard(resource_type) = kind
-                && !ignored.is_some_and(|ignored| ignored.ignores(composite_ids::RULE, &urn))
+                && !ignored.is_some_and(|ignored| ignored.ignores(aws::config::COMPOSITE_ID_RULE, &urn))
             {
                 checked.warnings.extend(composite_ids::warnings(*resource_type, &checked.inputs, &run.known_ids));
             }

@@ -2,18 +2,19 @@
 
 use std::sync::{Arc, PoisonError};
 
+use aws::Clients;
+use aws::cloud_control::failure::Location;
+use aws::cloud_control::sdk::SdkApi;
+use aws::cloud_control::tap::Tapped;
+use aws::config::{Configuration, region};
+use aws::identity::Session;
+use aws::records::RunRecords;
+use aws::services::Services;
+
 use super::configured::Configured;
 use super::notices::EngineNotices;
 use super::run::Run;
 use super::{Cloud, Provider};
-use crate::aws::Clients;
-use crate::aws::cloud_control::failure::Location;
-use crate::aws::cloud_control::sdk::SdkApi;
-use crate::aws::cloud_control::tap::Tapped;
-use crate::aws::identity::Session;
-use crate::aws::records::RunRecords;
-use crate::aws::services::Services;
-use crate::config::{Configuration, region};
 
 impl Provider {
     /// The clients for a resource in `region`. Those of another region than the provider's create nothing, so they need

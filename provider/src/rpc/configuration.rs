@@ -2,6 +2,14 @@
 
 use std::sync::Arc;
 
+use aws::config::{self, Configuration, Connection, Credentials, Frontend, lock, protection, redaction, region};
+use aws::identity;
+use aws::journal::claims::{Caller, Claims};
+use aws::journal::{self, Place};
+use aws::records::RunRecords;
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::requests::CheckFailure;
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
 use tokio::sync::OnceCell;
 use tonic::Status;
@@ -10,14 +18,6 @@ use value::{Map, Urn};
 use super::configured::Configured;
 use super::run::Run;
 use super::{Provider, decode, diff, pb, status};
-use crate::aws::identity;
-use crate::aws::journal::claims::{Caller, Claims};
-use crate::aws::journal::{self, Place};
-use crate::aws::records::RunRecords;
-use crate::config::{self, Configuration, Connection, Credentials, Frontend, lock, protection, redaction, region};
-use crate::diagnostics::commands::Pulumi;
-use crate::diagnostics::redact::Secrets;
-use crate::lifecycle::CheckFailure;
 
 impl Provider {
     pub(super) async fn check_config(&self, request: &pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -229,7 +229,7 @@ impl Provider {
             provider,
         };
         let lasting = place.lasting(&self.variables);
-        let open = move || RunRecords::open(folder, &lasting, &place, crate::process::clock::now);
+        let open = move || RunRecords::open(folder, &lasting, &place, aws::clock::now);
         tokio::task::spawn_blocking(open).await.unwrap_or_default()
     }
 

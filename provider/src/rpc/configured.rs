@@ -3,15 +3,16 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 
+use aws::Clients;
+use aws::config::{Configuration, Frontend};
+use aws::identity::Session;
+use aws::records::RunRecords;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::requests::Settings;
+use lifecycle::records::Records;
 use tokio::sync::OnceCell;
 
 use super::run::Run;
-use crate::aws::Clients;
-use crate::aws::identity::Session;
-use crate::aws::records::RunRecords;
-use crate::config::{Configuration, Frontend};
-use crate::diagnostics::redact::Secrets;
-use crate::model::requests::Settings;
 use crate::stack::{RegionalClients, Stack};
 
 /// A configured provider.
@@ -32,6 +33,10 @@ pub(super) struct Configured {
 }
 
 impl Configured {
+    pub(super) fn records(&self) -> &dyn Records {
+        &*self.records
+    }
+
     /// Looks up the account if Configure has skipped that, as it does by default for an explicit provider of an SDK.
     /// Without the account, other credentials would reach a resource of the same name in their own.
     pub(super) async fn identify(&self, run: &Run) {

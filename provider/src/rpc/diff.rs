@@ -4,16 +4,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use aws::config::ConfigDiff;
+use lifecycle::model::place::Object;
+use lifecycle::model::requests::{ChangeKind, DiffResult};
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::state::secrets::map_keys;
 use protocol::pulumirpc::diff_response::DiffChanges;
 use protocol::pulumirpc::property_diff::Kind;
 use protocol::pulumirpc::{DiffResponse, PropertyDiff};
 use value::{Map, PropertyPath, Segment, Value};
-
-use crate::config::ConfigDiff;
-use crate::lifecycle::{ChangeKind, DiffResult};
-use crate::model::place::Object;
-use crate::model::resource_type::ResourceType;
-use crate::state::secrets::map_keys;
 
 /// Encodes the result of Diff.
 pub(super) fn result(result: &DiffResult) -> DiffResponse {

@@ -4,11 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use aws::records::RunRecords;
+use lifecycle::diagnostics::commands::ProviderFlags;
+use lifecycle::operations::advice::interrupted;
 use protocol::engine::EngineClient;
-
-use crate::aws::records::RunRecords;
-use crate::diagnostics::commands::ProviderFlags;
-use crate::lifecycle::advice::interrupted;
 
 /// How long an engine that is shutting down may take to accept the last warnings.
 const REPORT_TIMEOUT: Duration = Duration::from_millis(900);
@@ -137,8 +136,9 @@ impl Drop for Entry {
 
 #[cfg(test)]
 mod tests {
+    use aws::journal::{self, Place};
+
     use super::*;
-    use crate::aws::journal::{self, Place};
 
     #[test]
     fn operations_are_tracked_until_dropped() {
@@ -195,7 +195,7 @@ mod tests {
         let home = tempfile::tempdir().unwrap_or_else(|error| unreachable!("{error}"));
         let records = |folder: &str| {
             let place = Place::default();
-            let records = RunRecords::open(Some(home.path().join(folder)), &place, &place, crate::process::clock::now);
+            let records = RunRecords::open(Some(home.path().join(folder)), &place, &place, aws::clock::now);
             records.journal.begin(journal::Entry::new("urn:a", "T", "t", "{}", 0));
             Arc::new(records)
         };

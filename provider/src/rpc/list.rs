@@ -6,7 +6,7 @@ use tonic::Status;
 use value::Value;
 
 use super::{Provider, decode, pb, status};
-use crate::lifecycle::list::{self, ListRequest, Query};
+use crate::list::{self, ListRequest, Query};
 use crate::resources::Kind;
 
 impl Provider {

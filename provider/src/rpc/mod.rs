@@ -1,21 +1,21 @@
-//! The gRPC service: decodes requests, calls [`crate::lifecycle`] or another implementation, and encodes the results.
+//! The gRPC service: decodes requests, calls [`lifecycle::operations`] or another implementation, and encodes the results.
 //!
 //! Apart from the [`lumi`] adapter, it has no resource rules.
 
 use std::sync::Arc;
 
+use aws::cloud_control::client::Client;
+use aws::cloud_control::sdk::SdkApi;
+use aws::cloud_control::tap::{self, Tapped};
+use lifecycle::inputs::validate::Schemas;
+use lifecycle::inputs::validate::rules::RuleSet;
+use lifecycle::model::requests::{Code, Failure};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc;
 use tokio_util::sync::CancellationToken;
 use tonic::Status;
 
-use crate::aws::cloud_control::client::Client;
-use crate::aws::cloud_control::sdk::SdkApi;
-use crate::aws::cloud_control::tap::{self, Tapped};
 use crate::catalog::Catalog;
-use crate::inputs::validate::Schemas;
-use crate::inputs::validate::rules::RuleSet;
-use crate::model::requests::{Code, Failure};
 use crate::published_sdk;
 
 pub use catch_panic::install_panic_hook;

@@ -2,18 +2,18 @@
 
 use std::pin::Pin;
 
+use aws::cloud_control::notices::{NoticeKind, Notices};
+use aws::cloud_control::{retry, tap};
+use lifecycle::cloud::event::Event;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::place::Object;
+use lifecycle::state::secrets::map_keys;
 use protocol::engine::EngineClient;
 use tonic::Status;
 use value::Map;
 
 use super::{Field, InFlight, Provider, decode, subject};
-use crate::aws::cloud_control::event::Event;
-use crate::aws::cloud_control::notices::{NoticeKind, Notices};
-use crate::aws::cloud_control::{retry, tap};
-use crate::diagnostics::redact::Secrets;
-use crate::model::place::Object;
 use crate::resources::Kind;
-use crate::state::secrets::map_keys;
 
 impl Provider {
     /// Runs an RPC on the resource `urn`, and shows the API calls that it retries. The messages of all its retries get

@@ -1,12 +1,12 @@
 //! Handles Parameterize, and the configuration of the resulting packages.
 
+use aws::config::inherit;
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
 use protocol::pulumirpc::parameterize_request::{Parameters, ParametersValue};
 use tonic::Status;
 use value::Urn;
 
 use super::{Field, Provider, decode, pb, status};
-use crate::config::inherit;
 use crate::packages::sources::Sources;
 use crate::packages::{Arguments, Package, PackageError};
 

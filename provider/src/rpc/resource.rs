@@ -1,5 +1,14 @@
 //! Handles Diff, Create, Read, Update and Delete.
 
+use aws::Clients;
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::model::requests::{
+    Code, CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest,
+};
+use lifecycle::model::tags;
+use lifecycle::state::credentials;
+use lifecycle::state::stored::{StoredState, listed};
+use lifecycle::step::{DiffKind, Step};
 use protocol::codec::encode;
 use tonic::Status;
 use value::Map;
@@ -8,20 +17,11 @@ use super::configured::Configured;
 use super::run::Run;
 use super::sides::Sides;
 use super::{Field, Provider, decode, diff, pb, status};
-use crate::aws::Clients;
-use crate::diagnostics::commands::Pulumi;
-use crate::lifecycle::{
-    Code, CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest,
-};
-use crate::model::tags;
+use crate::published_sdk;
 use crate::resources::Kind;
 use crate::resources::custom::{self, CustomResource};
 use crate::resources::object::{self, BucketObject};
-use crate::stack::{DeleteAction, Emptying, ForceDestroy, imports};
-use crate::state::credentials;
-use crate::state::stored::{StoredState, listed};
-use crate::step::{DiffKind, Step};
-use crate::{published_sdk, stack};
+use crate::stack::{self, DeleteAction, Emptying, ForceDestroy, imports};
 
 impl Provider {
     pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
@@ -32,7 +32,7 @@ impl Provider {
 
         let run = self.run();
         let configured = run.configured.get();
-        let records = configured.as_ref().map(|configured| &*configured.records);
+        let records = configured.as_deref().map(Configured::records);
         run.remember_id(kind, &urn, &request.id);
         let mut diff =
             DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
@@ -125,7 +125,7 @@ impl Provider {
                     .await
             }
             Kind::Extension(extension) => {
-                Box::pin(extension.create(create, &configured.records, &configured.home.cloud)).await
+                Box::pin(extension.create(create, &*configured.records, &configured.home.cloud)).await
             }
             Kind::Custom => Box::pin(self.custom_resource(target).create(create)).await,
             Kind::Object => Box::pin(target.bucket_object().create(create)).await,
@@ -189,7 +189,7 @@ impl Provider {
                 self.lifecycle(resource_type, Some(&configured)).read(read, &clients.cloud).await
             }
             Kind::Extension(extension) => {
-                Box::pin(self.cancelable(extension.read(read, &configured.records, &clients.cloud, &clients.services)))
+                Box::pin(self.cancelable(extension.read(read, &*configured.records, &clients.cloud, &clients.services)))
                     .await
             }
             Kind::Custom => custom::read(read),
@@ -338,7 +338,9 @@ impl Provider {
             Kind::Standard(resource_type) => {
                 self.lifecycle(resource_type, Some(&configured)).update(update, &clients.cloud).await
             }
-            Kind::Extension(extension) => Box::pin(extension.update(update, &configured.records, &clients.cloud)).await,
+            Kind::Extension(extension) => {
+                Box::pin(extension.update(update, &*configured.records, &clients.cloud)).await
+            }
             Kind::Custom => Box::pin(self.custom_resource(target).update(update)).await,
             Kind::Object => Box::pin(target.bucket_object().update(update)).await,
         };

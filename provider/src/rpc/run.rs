@@ -4,23 +4,23 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
 
+use aws::cloud_control::notices::Once;
+use aws::config::FormerRegions;
+use aws::journal::claims::Fact;
+use aws::journal::{location, warned};
 use tokio::net::TcpStream;
 use tokio_util::sync::CancellationToken;
 use value::Urn;
 
 use super::questions::Questions;
 use super::{Provider, configured};
-use crate::aws::cloud_control::notices::Once;
-use crate::aws::journal::claims::Fact;
-use crate::aws::journal::{location, warned};
-use crate::config::FormerRegions;
 use crate::functions::SecretResults;
-use crate::inputs::composite_ids::KnownIds;
-use crate::lifecycle::list::Sessions;
+use crate::list::Sessions;
 use crate::packages::Packages;
 use crate::process::engine::{self, Features};
 use crate::resources::Kind;
 use crate::resources::custom::guard::Unimported;
+use crate::stack::composite_ids::KnownIds;
 
 /// Windows takes two seconds to reject a connection.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);

@@ -1,14 +1,14 @@
 //! Decodes the old and the new side of a Diff or an Update.
 
+use lifecycle::state::checkpoint;
+use lifecycle::state::stored::StoredState;
+use lifecycle::state::stored::annotations::Annotations;
 use tonic::Status;
 use value::Map;
 
 use super::{Field, decode};
 use crate::resources::Kind;
 use crate::stack::{ForceDestroy, imports};
-use crate::state::checkpoint;
-use crate::state::stored::StoredState;
-use crate::state::stored::annotations::Annotations;
 
 /// The state and the inputs, with the parts that belong to the stack's rules taken off.
 pub(super) struct Sides {

@@ -1,5 +1,13 @@
 //! Converts failures to gRPC statuses.
 
+use aws::config::ConfigError;
+use aws::identity::IdentityError;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::place::Object;
+use lifecycle::model::requests::{self, Failure};
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::state::secrets::map_keys;
+use lifecycle::state::stored::StoredState;
 use protocol::codec::{EncodeOptions, encode};
 use protocol::pulumirpc::ErrorResourceInitFailed;
 use protocol::status::{Detail, detail, missing_configuration_keys, resource_init_failed};
@@ -7,14 +15,6 @@ use tonic::{Code, Status};
 use value::Map;
 
 use super::{Field, decode};
-use crate::aws::identity::IdentityError;
-use crate::config::ConfigError;
-use crate::diagnostics::redact::Secrets;
-use crate::lifecycle::{self, Failure};
-use crate::model::place::Object;
-use crate::model::resource_type::ResourceType;
-use crate::state::secrets::map_keys;
-use crate::state::stored::StoredState;
 
 /// The message is sent in a header, and peers drop an oversized status together with its code.
 const MAX_MESSAGE_BYTES: usize = 4096;
@@ -112,21 +112,21 @@ pub(super) fn truncate(text: String) -> String {
     format!("{} … ({} bytes omitted) … {}", &text[..head], tail - head, &text[tail..])
 }
 
-fn code(code: lifecycle::Code) -> Code {
+fn code(code: requests::Code) -> Code {
     match code {
-        lifecycle::Code::Unknown => Code::Unknown,
-        lifecycle::Code::InvalidArgument => Code::InvalidArgument,
-        lifecycle::Code::NotFound => Code::NotFound,
-        lifecycle::Code::AlreadyExists => Code::AlreadyExists,
-        lifecycle::Code::PermissionDenied => Code::PermissionDenied,
-        lifecycle::Code::ResourceExhausted => Code::ResourceExhausted,
-        lifecycle::Code::Aborted => Code::Aborted,
-        lifecycle::Code::FailedPrecondition => Code::FailedPrecondition,
-        lifecycle::Code::Unimplemented => Code::Unimplemented,
-        lifecycle::Code::Canceled => Code::Cancelled,
-        lifecycle::Code::DeadlineExceeded => Code::DeadlineExceeded,
-        lifecycle::Code::Unauthenticated => Code::Unauthenticated,
-        lifecycle::Code::Unavailable => Code::Unavailable,
+        requests::Code::Unknown => Code::Unknown,
+        requests::Code::InvalidArgument => Code::InvalidArgument,
+        requests::Code::NotFound => Code::NotFound,
+        requests::Code::AlreadyExists => Code::AlreadyExists,
+        requests::Code::PermissionDenied => Code::PermissionDenied,
+        requests::Code::ResourceExhausted => Code::ResourceExhausted,
+        requests::Code::Aborted => Code::Aborted,
+        requests::Code::FailedPrecondition => Code::FailedPrecondition,
+        requests::Code::Unimplemented => Code::Unimplemented,
+        requests::Code::Canceled => Code::Cancelled,
+        requests::Code::DeadlineExceeded => Code::DeadlineExceeded,
+        requests::Code::Unauthenticated => Code::Unauthenticated,
+        requests::Code::Unavailable => Code::Unavailable,
     }
 }
 

@@ -1,8 +1,7 @@
 //! Names the resource that a message is about. With `--diff`, the CLI prints messages without their resource.
 
+use aws::config::inherit::default_provider_package;
 use value::Urn;
-
-use crate::config::inherit::default_provider_package;
 
 /// Starts a message with the logical name in `urn`. A default provider has no name that the user would know.
 ///

@@ -3,16 +3,13 @@
 //! Two kinds of evidence count: the input contains the whole id of a resource of this run, or it is named like a part of
 //! an identifier and has that identifier's shape. Neither is proof, so the result is only ever a warning. It quotes no value.
 
+use aws::config::COMPOSITE_ID_RULE;
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Mutex, PoisonError};
 
+use lifecycle::model::place::{Object, Place, Shape};
 use metadata::view::{Resource, Type};
 use value::{Map, PropertyPath, Urn, Value};
-
-use crate::model::place::{Object, Place, Shape};
-
-/// The name by which a setting silences the warning.
-pub(crate) const RULE: &str = "composite-id";
 
 /// The ends of the names of inputs in which any text is right: prose, tags and patterns, and the inputs that take a whole id.
 const EXEMPT: [&str; 7] = ["comment", "description", "pattern", "patterns", "regex", "scalingtargetid", "tags"];
@@ -132,7 +129,7 @@ impl Search<'_> {
             return None;
         }
         Some(format!(
-            "{} contains the `id` of {logical_name:?}, which is `{}`; pass its {} output instead ({RULE})",
+            "{} contains the `id` of {logical_name:?}, which is `{}`; pass its {} output instead ({COMPOSITE_ID_RULE})",
             site.path,
             id_format(resource),
             outputs(resource, named, &label)
@@ -152,8 +149,7 @@ impl Search<'_> {
             return None;
         }
         let count = text.split('|').count();
-        let candidates =
-            Vec::from_iter(generated::resources()).into_iter().filter(|resource| parts(*resource).count() == count);
+        let candidates = generated::resources().filter(|resource| parts(*resource).count() == count);
         let matches = candidates.filter_map(|resource| {
             let part = parts(resource).find(|part| is_exact_name(singular, resource, part))?;
             let is_confirmed = self.repeats_a_part(resource, text);
@@ -161,9 +157,9 @@ impl Search<'_> {
             let is_own_part = singular.starts_with(&fold(type_name(resource)));
             (is_generated || is_confirmed).then_some(([is_related, is_own_part, is_confirmed], resource, part))
         });
-        let (_, resource, part) = matches.rev().max_by_key(|(rank, ..)| *rank)?;
+        let (_, resource, part) = matches.min_by_key(|(rank, ..)| std::cmp::Reverse(*rank))?;
         Some(format!(
-            "{} looks like a composite `id`, such as `{}` of {}; pass the resource's {} output instead ({RULE})",
+            "{} looks like a composite `id`, such as `{}` of {}; pass the resource's {} output instead ({COMPOSITE_ID_RULE})",
             site.path,
             id_format(resource),
             resource.token(),
@@ -299,7 +295,7 @@ mod tests {
         ] {
             let found = check(token, value(&inputs), &known());
             assert!(found.starts_with(&format!("{path} contains")), "{found}");
-            assert!(found.ends_with(&format!("pass its {output} output instead ({RULE})")), "{found}");
+            assert!(found.ends_with(&format!("pass its {output} output instead ({COMPOSITE_ID_RULE})")), "{found}");
         }
         assert_eq!(
             check("apigateway:Stage", value(&json!({"deploymentId": "z27ncx|mx72kwk4y5"})), &known()),
@@ -325,7 +321,9 @@ mod tests {
         ] {
             let found = check(token, value(&inputs), &KnownIds::default());
             assert!(
-                found.ends_with(&format!("{source}; pass the resource's `{output}` output instead ({RULE})")),
+                found.ends_with(&format!(
+                    "{source}; pass the resource's `{output}` output instead ({COMPOSITE_ID_RULE})"
+                )),
                 "{found}"
             );
         }

@@ -13,15 +13,15 @@
 //! It does not cover global resources without data, such as roles, nor a copy whose URNs have the source's names. Nor does it cover
 //! a resource whose state does not record its stack yet, which a refresh or an update in the source adds.
 
+use aws::config::region::is_same;
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::manual::Topic;
+use lifecycle::model::existence::is_stateful;
+use lifecycle::model::requests::Failure;
 use sha2::{Digest as _, Sha256};
 use value::Urn;
 
 use super::{DeleteAction, Entry, Stack, refused};
-use crate::config::region::is_same;
-use crate::diagnostics::commands::Pulumi;
-use crate::diagnostics::manual::Topic;
-use crate::model::existence::is_stateful;
-use crate::model::requests::Failure;
 
 impl Stack<'_> {
     /// Records the stack of an entry that is in the provider's region, or that is global and holds data.

@@ -1,18 +1,18 @@
 //! Decides whether the user has consented to the loss of a resource, and formats the error that asks for that.
 
+use aws::config::{Frontend, consent};
+use aws::journal::claims::Fact;
+use lifecycle::diagnostics::commands::{Argument, Pulumi};
+use lifecycle::diagnostics::manual::Topic;
+use lifecycle::model::existence::{self, Class};
+use lifecycle::model::requests::Failure;
+use lifecycle::state::checkpoint;
+use lifecycle::state::stored::StoredState;
+use lifecycle::step::Record;
 use value::{Map, Urn};
 
 use super::tables::{self, Loss};
 use super::{Entry, Stack, location, refused};
-use crate::aws::journal::claims::Fact;
-use crate::config::{Frontend, consent};
-use crate::diagnostics::commands::{Argument, Pulumi};
-use crate::diagnostics::manual::Topic;
-use crate::model::existence::{self, Class};
-use crate::model::requests::Failure;
-use crate::state::checkpoint;
-use crate::state::stored::StoredState;
-use crate::step::Record;
 
 /// The parts of the error about a loss without consent.
 pub(super) struct Refusal<'a> {

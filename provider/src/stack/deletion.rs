@@ -9,20 +9,20 @@
 //! Do not allow that Delete to end the hang: the group would be deleted and not created again. That is what happens
 //! with the Go provider, and with this one if the Update succeeds.
 
+use aws::config::consent;
+use aws::config::region::is_same;
+use aws::journal::claims::{Claim, Fact, Instance};
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::manual::Topic;
+use lifecycle::model::requests::Failure;
+use lifecycle::operations::advice::collision;
+use lifecycle::step::Record;
 use value::{Map, Urn};
 
 use super::data_loss::Refusal;
 use super::tables::{self, DeleteFacts, Deletion, Loss};
 use super::{Entry, ForceDestroy, Stack, refused};
-use crate::aws::journal::claims::{Claim, Fact, Instance};
-use crate::config::consent;
-use crate::config::region::is_same;
-use crate::diagnostics::commands::Pulumi;
-use crate::diagnostics::manual::Topic;
-use crate::lifecycle::advice::collision;
-use crate::model::requests::Failure;
 use crate::resources::Kind;
-use crate::step::Record;
 
 /// The effect of a Delete that the table does not reject.
 pub(crate) enum DeleteAction {

@@ -10,24 +10,24 @@
 
 use std::time::Duration;
 
+use aws::Clients;
+use aws::cloud_control::notices::NoticeKind;
+use aws::identity::Session;
+use aws::services::{Item, Listing, OwnedBucket, ServiceError};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use lifecycle::cloud::CloudError;
+use lifecycle::model::containers::Container;
+use lifecycle::model::requests::{Code, DeleteRequest, Failure};
+use lifecycle::operations::advice;
+use lifecycle::state::checkpoint;
+use lifecycle::state::stored::{Creation, StoredState};
+use lifecycle::{FailedDelete, Lifecycle};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use value::Map;
 
 use super::Entry;
-use crate::aws::Clients;
-use crate::aws::cloud_control::CloudError;
-use crate::aws::cloud_control::notices::NoticeKind;
-use crate::aws::identity::Session;
-use crate::aws::services::{Item, Listing, OwnedBucket, ServiceError};
-use crate::lifecycle::FailedDelete;
-use crate::lifecycle::{Lifecycle, advice};
-use crate::model::containers::Container;
-use crate::model::requests::{Code, DeleteRequest, Failure};
 use crate::resources::Kind;
-use crate::state::checkpoint;
-use crate::state::stored::{Creation, StoredState};
 
 /// The limit without `customTimeouts`. The next run continues with what is left.
 const DEFAULT_TIMEOUT: Duration = Duration::from_hours(1);

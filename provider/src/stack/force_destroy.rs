@@ -3,14 +3,13 @@
 //!
 //! An import never sets it, so an imported bucket is emptied only after an update has recorded the program's value.
 
+use lifecycle::diagnostics::suggest;
+use lifecycle::model::containers::Container;
+use lifecycle::model::requests::{ChangeKind, CheckFailure, CheckResult, DiffResult, FailureKind};
+use lifecycle::state::stored::annotations::Annotations;
 use value::{Map, Value};
 
-use crate::diagnostics::suggest;
-use crate::model::containers::Container;
-use crate::model::requests::FailureKind;
-use crate::model::requests::{ChangeKind, CheckFailure, CheckResult, DiffResult};
 use crate::resources::Kind;
-use crate::state::stored::annotations::Annotations;
 
 const NAME: &str = Container::Bucket.input();
 

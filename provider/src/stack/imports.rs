@@ -3,18 +3,18 @@
 //! The inputs of an import are not the user's yet, so Read marks them. Once the engine's copy of the inputs lacks that mark,
 //! a program has run since the import.
 
+use aws::clock;
+use lifecycle::model::existence;
+use lifecycle::model::requests::ReadRequest;
+use lifecycle::operations::advice;
+use lifecycle::state::checkpoint;
+use lifecycle::state::stored::annotations::{self, Annotations, Takeover};
+use lifecycle::state::stored::first_program;
+use lifecycle::state::stored::listed::{self, Lists};
 use value::{Map, Urn};
 
 use super::{Entry, Stack};
-use crate::lifecycle::advice;
-use crate::model::existence;
-use crate::model::requests::ReadRequest;
-use crate::process::clock;
 use crate::resources::Kind;
-use crate::state::checkpoint;
-use crate::state::stored::annotations::{self, Annotations, Takeover};
-use crate::state::stored::first_program;
-use crate::state::stored::listed::{self, Lists};
 
 /// Whether a Read has neither a checkpoint nor inputs.
 pub(crate) fn is_import(read: &ReadRequest) -> bool {

@@ -3,13 +3,13 @@
 //! For example, one commit removes the `RolePolicy` named `logs`, and adds that policy to the role's `policies`. In AWS
 //! both are one policy, and the Delete comes last.
 
+use aws::journal::claims::{Fact, Key};
+use lifecycle::model::ignore_changes::IgnoreChanges;
+use lifecycle::model::requests::DiffRequest;
+use lifecycle::model::shared_lists::{self, SharedList};
 use value::{Map, Value};
 
 use super::{Entry, Stack};
-use crate::aws::journal::claims::{Fact, Key};
-use crate::model::ignore_changes::IgnoreChanges;
-use crate::model::requests::DiffRequest;
-use crate::model::shared_lists::{self, SharedList};
 use crate::resources::Kind;
 
 impl Stack<'_> {

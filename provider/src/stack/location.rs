@@ -15,20 +15,21 @@
 //! While a resource is in another region than its provider, an edit that would replace it fails. The options
 //! `replaceWith` and `deletedWith` still replace it.
 
+use aws::Clients;
+use aws::cloud_control::is_generated;
+use aws::config::region::{has_region_format, is_same};
+use lifecycle::cloud::{CloudControl as _, CloudError, DEFAULT_DEADLINE, Model, Operation};
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::manual::Topic;
+use lifecycle::model::existence;
+use lifecycle::model::place::revealed;
+use lifecycle::model::requests::Failure;
+use lifecycle::operations::advice;
+use lifecycle::state::checkpoint;
 use value::{Map, Urn, Value};
 
 use super::{Entry, Stack, refused};
-use crate::aws::Clients;
-use crate::aws::cloud_control::{CloudControl as _, CloudError, DEFAULT_DEADLINE, Model, Operation, is_generated};
-use crate::config::region::{has_region_format, is_same};
-use crate::diagnostics::commands::Pulumi;
-use crate::diagnostics::manual::Topic;
-use crate::lifecycle::advice;
-use crate::model::existence;
-use crate::model::place::revealed;
-use crate::model::requests::Failure;
 use crate::resources::Kind;
-use crate::state::checkpoint;
 
 impl Stack<'_> {
     /// Sets the region and account of a stored entry. It reads only if the provider's region or account has changed.

@@ -17,6 +17,7 @@
 //!
 //! `docs/dev/engine-steps.md` has the order of the engine's calls, on which they depend.
 
+pub(crate) mod composite_ids;
 mod copies;
 mod data_loss;
 mod deletion;
@@ -34,24 +35,24 @@ mod unlisted_items;
 
 use std::sync::Arc;
 
+use aws::Clients;
+use aws::config::region::is_same;
+use aws::config::{FormerRegions, Frontend, StackSettings};
+use aws::journal::claims::{Claim, Fact, Instance, Key};
+use aws::records::RunRecords;
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::model::existence;
+use lifecycle::model::requests::{
+    CheckFailure, CheckRequest, Code, CreateResult, DiffRequest, DiffResult, Failure, ReadFound, ReadResult,
+};
+use lifecycle::state::checkpoint;
+use lifecycle::state::stored::StoredState;
+use lifecycle::state::stored::annotations::{self, Annotations, Predecessor};
+use lifecycle::step::{DiffKind, Planned, Seen, Step};
 use tokio_util::sync::CancellationToken;
 use value::{Map, Urn};
 
-use crate::aws::Clients;
-use crate::aws::journal::claims::{Claim, Fact, Instance, Key};
-use crate::aws::records::RunRecords;
-use crate::config::region::is_same;
-use crate::config::{FormerRegions, Frontend, StackSettings};
-use crate::diagnostics::commands::Pulumi;
-use crate::model::existence;
-use crate::model::requests::{
-    CheckFailure, CheckRequest, Code, CreateResult, DiffRequest, DiffResult, Failure, ReadFound, ReadResult,
-};
 use crate::resources::{Kind, custom, object};
-use crate::state::checkpoint;
-use crate::state::stored::StoredState;
-use crate::state::stored::annotations::{self, Annotations, Predecessor};
-use crate::step::{DiffKind, Planned, Seen, Step};
 
 pub(crate) use deletion::DeleteAction;
 pub(crate) use emptying::Emptying;

@@ -3,24 +3,24 @@
 //! The engine never reports whether an original was deleted later, or retained. Someone else may have reused its name, or
 //! may have imported it, so both its identity and its properties are compared.
 
+use aws::Clients;
+use aws::journal::claims::{Fact, Key};
+use lifecycle::Lifecycle;
+use lifecycle::change::plan::{ignore, replacement};
+use lifecycle::compare::is_equivalent;
+use lifecycle::inputs::autoname::has_generated_name;
+use lifecycle::model::place::Object;
+use lifecycle::model::requests::DiffRequest;
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::model::{convert, existence, shared_lists};
+use lifecycle::state::checkpoint;
+use lifecycle::state::stored::StoredState;
+use lifecycle::state::stored::annotations::Predecessor;
+use lifecycle::step::Steps;
 use value::{Map, Urn, Value};
 
 use super::tables::{Original, RevertFacts};
 use super::{Stack, location};
-use crate::aws::Clients;
-use crate::aws::journal::claims::{Fact, Key};
-use crate::change::plan::{ignore, replacement};
-use crate::compare::is_equivalent;
-use crate::inputs::autoname::has_generated_name;
-use crate::lifecycle::Lifecycle;
-use crate::model::place::Object;
-use crate::model::requests::DiffRequest;
-use crate::model::resource_type::ResourceType;
-use crate::model::{convert, existence, shared_lists};
-use crate::state::checkpoint;
-use crate::state::stored::StoredState;
-use crate::state::stored::annotations::Predecessor;
-use crate::step::Steps;
 
 /// The lower-case names of outputs that hold the time of the create.
 const CREATION_TIMES: &str = "createdat createdate createddate createdtime createdtimestamp createtime creationdate \

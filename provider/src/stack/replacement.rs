@@ -13,22 +13,22 @@
 
 use std::collections::BTreeSet;
 
+use aws::config::consent;
+use aws::journal::claims::Fact;
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::manual::Topic;
+use lifecycle::inputs::autoname::origin::NameOrigin;
+use lifecycle::model::existence;
+use lifecycle::model::requests::{DiffRequest, DiffResult, Failure};
+use lifecycle::operations::advice::data;
+use lifecycle::state::checkpoint;
+use lifecycle::step::{DiffKind, Planned, Replacement, Seen, Step};
 use value::{Map, Urn, Value};
 
 use super::data_loss::Refusal;
 use super::tables::Loss;
 use super::{Entry, Stack, refused};
-use crate::aws::journal::claims::Fact;
-use crate::config::consent;
-use crate::diagnostics::commands::Pulumi;
-use crate::diagnostics::manual::Topic;
-use crate::inputs::autoname::origin::NameOrigin;
-use crate::lifecycle::advice::data;
-use crate::model::existence;
-use crate::model::requests::{DiffRequest, DiffResult, Failure};
 use crate::resources::Kind;
-use crate::state::checkpoint;
-use crate::step::{DiffKind, Planned, Replacement, Seen, Step};
 
 impl Stack<'_> {
     /// Judges the replacement that a Diff with changes has planned, or records the update for a second Check.

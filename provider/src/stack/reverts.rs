@@ -4,31 +4,31 @@
 //! `orders-v2`, the update of a function fails, and the user reverts the program. A create of `orders` could only collide.
 //! So the state of `orders-v2` holds the state that it replaced, and that create becomes an update of it.
 
+use aws::clock;
+use aws::config::region::is_same;
+use aws::journal::claims::{Claim, Fact, Key};
+use lifecycle::Lifecycle;
+use lifecycle::change::plan::replacement::deletes_first;
+use lifecycle::cloud::CloudControl as _;
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::manual::Topic;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::inputs::autoname::origin::NameOrigin;
+use lifecycle::model::existence;
+use lifecycle::model::requests::{
+    CheckResult, Code, CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, UpdateRequest,
+};
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::operations::advice::collision;
+use lifecycle::state::checkpoint;
+use lifecycle::state::stored::annotations::{self, Predecessor};
+use lifecycle::step::{Namesake, Planned, Step};
 use value::{Map, Urn};
 
 use super::original::{self, Candidate};
 use super::tables::{self, Obstacle, Revert};
 use super::{Entry, Stack, location, refused};
-use crate::aws::cloud_control::CloudControl as _;
-use crate::aws::journal::claims::{Claim, Fact, Key};
-use crate::change::plan::replacement::deletes_first;
-use crate::config::region::is_same;
-use crate::diagnostics::commands::Pulumi;
-use crate::diagnostics::manual::Topic;
-use crate::diagnostics::redact::Secrets;
-use crate::inputs::autoname::origin::NameOrigin;
-use crate::lifecycle::Lifecycle;
-use crate::lifecycle::advice::collision;
-use crate::model::existence;
-use crate::model::requests::{
-    CheckResult, Code, CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, UpdateRequest,
-};
-use crate::model::resource_type::ResourceType;
-use crate::process::clock;
 use crate::resources::Kind;
-use crate::state::checkpoint;
-use crate::state::stored::annotations::{self, Predecessor};
-use crate::step::{Namesake, Planned, Step};
 
 impl Stack<'_> {
     /// Plans the take-back of an original that the program's inputs fit, or else records the originals that they may mean.

@@ -14,14 +14,14 @@
 //! An entry that holds data also claims its own ARN, which any spelling and even another type of the same resource share.
 //! In any other case, the Delete of an old entry deletes the resource that the new entry manages under the other spelling.
 
+use aws::journal::claims::Key;
+use aws::partition::Partition;
+use lifecycle::model::existence;
 use metadata::view::Resource;
 use value::Map;
 
 use super::location::own_arn;
 use super::{Entry, Stack};
-use crate::aws::journal::claims::Key;
-use crate::aws::partition::Partition;
-use crate::model::existence;
 use crate::resources::Kind;
 
 /// The account in which a name is meant.

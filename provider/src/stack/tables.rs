@@ -1,7 +1,7 @@
 //! The decisions that can lose a resource, as pure functions. `docs/dev/engine-steps.md` prints their tables, and the
 //! tests compare every combination of facts with that page.
 
-use crate::model::existence::Class;
+use lifecycle::model::existence::Class;
 
 /// How a run would lose a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

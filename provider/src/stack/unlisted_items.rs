@@ -1,15 +1,15 @@
-//! Asks the user about the [stored items](crate::state::stored::listed) of a shared list that the program lacks.
+//! Asks the user about the [stored items](lifecycle::state::stored::listed) of a shared list that the program lacks.
 
+use aws::config::{Frontend, UNLISTED_ITEMS};
+use lifecycle::diagnostics::commands::{Argument, Pulumi};
+use lifecycle::diagnostics::manual::Topic;
+use lifecycle::model::ignore_changes::IgnoreChanges;
+use lifecycle::state::stored::listed::{Item, Lists};
 use sha2::{Digest as _, Sha256};
 use value::{Map, Urn};
 
 use super::Stack;
-use crate::config::{Frontend, UNLISTED_ITEMS};
-use crate::diagnostics::commands::{Argument, Pulumi};
-use crate::diagnostics::manual::Topic;
-use crate::model::ignore_changes::IgnoreChanges;
 use crate::resources::{Kind, extension};
-use crate::state::stored::listed::{Item, Lists};
 
 const MAX_NAME_LENGTH: usize = 60;
 

@@ -1,17 +1,18 @@
 //! Check reports a finding only if the old inputs did not have it.
 
+use lifecycle::Absence;
+use lifecycle::model::requests::{CheckRequest, Settings};
 use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use provider::catalog::Catalog;
-use provider::lifecycle::{Absence, CheckRequest, Settings};
 use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
 
-use crate::support::lifecycle::{check, check_against, embedded_schema};
+use crate::support::calls::{check, check_against, embedded_schema};
 use crate::support::server::{Reply, Server};
 use crate::support::values::{props, state, urn};
 use crate::wire::service::configure;

@@ -2,15 +2,13 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test stops at its first failure")]
 
 mod classic;
-mod every_type;
+mod deployed_rules;
 mod explain;
-mod invariants;
-mod known_types;
-mod lifecycle;
+mod next_steps;
 mod recorded;
 mod refreshes;
 mod resolution;
-mod rules;
+mod served;
 mod settings;
 mod shared_lists;
 mod stack;

@@ -1,25 +1,24 @@
 //! Every Cloud Control error points to the manual, and has a next step if a fact supports one.
 
+use aws::cloud_control::api::Mutation;
+use aws::cloud_control::failure::{Context, Location};
+use aws::cloud_control::retry::{self, Retry};
+use lifecycle::change::plan::Plan;
+use lifecycle::cloud::classify::ErrorClass;
+use lifecycle::cloud::event::{Event, Hook, Status};
+use lifecycle::cloud::{CloudError, CloudErrorKind, CreateFailure};
+use lifecycle::model::requests::{Code, CreateRequest, Failure};
+use lifecycle::operations::advice;
+use lifecycle::operations::advice::collision::Facts;
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
 use metadata::view::Resource;
-use provider::aws::cloud_control::api::Mutation;
-use provider::aws::cloud_control::classify::ErrorClass;
-use provider::aws::cloud_control::event::{Event, Hook, Status};
-use provider::aws::cloud_control::failure::{Context, Location};
-use provider::aws::cloud_control::retry::{self, Retry};
-use provider::aws::cloud_control::{CloudError, CloudErrorKind, CreateFailure};
-use provider::change::plan::Plan;
-use provider::lifecycle::advice;
-use provider::lifecycle::advice::collision::Facts;
-use provider::lifecycle::{Code, CreateRequest, Failure};
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, urn};
-use crate::support::lifecycle::create;
+use crate::support::calls::create;
+use crate::support::fake_cloud::{FakeCloud, service_error};
+use crate::support::models::*;
+use crate::support::values::{props, urn};
 
 fn thing() -> Resource {
     let handler = |actions: &[&str]| Some(Handler { timeout_minutes: None, permissions: paths(actions) });
@@ -175,7 +174,7 @@ fn other_operations() {
         ),
         (
             advice::unsettled_update(
-                types::role(),
+                generated::resource("aws-native:iam:Role").unwrap(),
                 &Plan::default(),
                 &urn("thing"),
                 &service("ClientTokenConflictException"),
@@ -254,11 +253,11 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
     }
     groups.push((ErrorClass::Other, retry_policy("Other"), vec!["any other"]));
 
-    let page = include_str!("../../../../docs/user/errors.md");
+    let page = include_str!("../../../docs/user/errors.md");
     let mut missing = Vec::new();
     for (class, policy, codes) in groups {
         let blame = blame(class);
-        let grpc = format!("{:?}", provider::aws::cloud_control::status::for_class(class));
+        let grpc = format!("{:?}", lifecycle::cloud::status::for_class(class));
         let codes: Vec<String> = codes.iter().map(|code| format!("`{code}`")).collect();
         let listed = codes.join(", ").replace("`any other`", "any other");
         let (start, status) = (format!("| {listed} | {blame} | {policy} | "), format!("| {} |", screaming(&grpc)));
@@ -314,7 +313,12 @@ fn error_messages(code: &str) -> [String; 4] {
     [
         advice::create(thing(), &urn("thing"), &props(json!({ "name": "a", "n": 7 })), &error, &Facts::default()),
         advice::read(thing(), "a|7", &error),
-        advice::unsettled_update(types::role(), &Plan::default(), &urn("thing"), &error),
+        advice::unsettled_update(
+            generated::resource("aws-native:iam:Role").unwrap(),
+            &Plan::default(),
+            &urn("thing"),
+            &error,
+        ),
         advice::delete(thing(), &urn("thing"), "a|7", false, &error),
     ]
 }

@@ -2,6 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle::Lifecycle;
+use lifecycle::inputs::validate::Schema;
+use lifecycle::model::convert::to_cfn;
+use lifecycle::model::place::Object;
+use lifecycle::model::requests::{CheckRequest, CheckResult, DiffRequest, Settings};
 use lowering::compat::baseline::Baseline;
 use lowering::compat::behavior::Behavior;
 use lowering::compat::changes::{Base, Changes, Impact, Review};
@@ -10,13 +15,9 @@ use lowering::compat::inventory::Inventory;
 use lowering::compat::names::NameLock;
 use lowering::{Input, Output, Source};
 use metadata::view::Resource;
-use provider::inputs::validate::Schema;
-use provider::lifecycle::{CheckRequest, CheckResult, DiffRequest, Lifecycle, Settings};
-use provider::model::convert::to_cfn;
-use provider::model::place::Object;
 use serde_json::{Value as Json, json};
 
-use crate::support::lifecycle::diff;
+use crate::support::calls::diff;
 use crate::support::rng::Random;
 use crate::support::values::{props, state, urn};
 
@@ -213,8 +214,7 @@ fn marks_and_limits_follow_aws_where_cfn_lint_differs() {
 
     let news = props(json!({"name": "app", "engineType": "microfocus", "definition": {"content": "a".repeat(7000)}}));
     let request = CheckRequest { urn: urn("a"), olds: value::Map::new(), news, random_seed: vec![0; 32], naming: None };
-    let schema =
-        crate::support::lifecycle::embedded_schema("AWS::M2::Application").and_then(|text| Schema::parse(&text));
+    let schema = crate::support::calls::embedded_schema("AWS::M2::Application").and_then(|text| Schema::parse(&text));
     let schema = schema.map(std::sync::Arc::new);
     let checked =
         Lifecycle::new(resource("m2:Application"), &schema, None).check(request, &Settings::default(), None).unwrap();

@@ -1,6 +1,6 @@
 //! Provider settings: their documentation, their package schema, and how they resolve.
 
-use provider::config::keys::KEYS;
+use aws::config::keys::KEYS;
 
 #[test]
 fn every_setting_is_documented() {
@@ -14,7 +14,8 @@ fn every_setting_is_documented() {
 
 #[test]
 fn the_package_schema_has_every_key_that_the_provider_reads() {
-    use provider::config::{SERVICES, keys::PROPERTIES};
+    use aws::config::SERVICES;
+    use aws::config::keys::PROPERTIES;
     use serde_json::Value;
 
     let package: Value = serde_json::from_slice(&zstd::decode_all(generated::PACKAGE_SCHEMA_ZST).unwrap()).unwrap();

@@ -6,8 +6,8 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle::state::refresh::refresh;
 use protocol::codec::{DecodeOptions, EncodeOptions, decode, encode};
-use provider::state::refresh::refresh;
 use serde_json::Value as Json;
 use value::Map;
 
@@ -70,7 +70,7 @@ fn suppresses_the_same_diffs_as_the_go_provider() {
             continue;
         }
         let (inputs, mut live) = (decoded(&request["old_inputs"]), decoded(&request["olds"]));
-        live.remove(provider::state_keys::INPUTS);
+        live.remove(lifecycle::state_keys::INPUTS);
         if refresh(resource, &inputs, &live, &live).inputs == inputs {
             explained += 1;
             continue;

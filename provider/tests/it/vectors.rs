@@ -1,17 +1,17 @@
 //! Checks error classification and property transforms against the independent vectors in `tests/vectors/`.
 
+use aws::cloud_control::api::{Mutation, RequestError};
+use aws::cloud_control::failure::{Context, Location};
+use aws::cloud_control::retry::{Retry, verdict};
+use lifecycle::cloud::CloudError;
+use lifecycle::cloud::error::CloudErrorKind;
+use lifecycle::cloud::event::{Event, Status};
+use lifecycle::compare::transforms::evaluate::evaluate;
+use lifecycle::compare::transforms::split;
+use lifecycle::model::requests::Code;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
 use proptest::test_runner::TestRunner;
-use provider::aws::cloud_control::CloudError;
-use provider::aws::cloud_control::api::{Mutation, RequestError};
-use provider::aws::cloud_control::error::CloudErrorKind;
-use provider::aws::cloud_control::event::{Event, Status};
-use provider::aws::cloud_control::failure::{Context, Location};
-use provider::aws::cloud_control::retry::{Retry, verdict};
-use provider::compare::transforms::evaluate::evaluate;
-use provider::compare::transforms::split;
-use provider::lifecycle::Code;
 use serde_json::Value as Json;
 
 const TYPE: &str = "AWS::S3::Bucket";
@@ -82,11 +82,7 @@ fn handler_codes_are_retried_or_reported_by_class() {
         );
         assert_eq!(error.kind, CloudErrorKind::Service { code: code.clone() });
         // The service accepted the delete, so the resource may have changed.
-        assert_eq!(
-            provider::aws::cloud_control::status::code(&CloudError { accepted: true, ..error }),
-            Code::Unknown,
-            "{code}"
-        );
+        assert_eq!(lifecycle::cloud::status::code(&CloudError { accepted: true, ..error }), Code::Unknown, "{code}");
     }
 }
 

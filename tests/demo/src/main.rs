@@ -7,7 +7,7 @@
 use std::process::ExitCode;
 use std::time::Instant;
 
-#[path = "../../tests/src/harness"]
+#[path = "../../src/harness"]
 #[allow(dead_code, reason = "the tests use the rest")]
 mod harness {
     pub mod binaries;
@@ -18,7 +18,7 @@ mod harness {
     pub mod sandbox;
 }
 
-#[path = "../../tests/src/scenarios"]
+#[path = "../../src/scenarios"]
 #[allow(dead_code, reason = "the tests use the rest")]
 mod scenarios {
     pub mod demo;

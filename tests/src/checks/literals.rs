@@ -6,6 +6,17 @@ use std::path::Path;
 use anyhow::{Context as _, Result};
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 
+/// The string literals of the provider's three crates.
+///
+/// # Errors
+///
+/// See [`below`].
+pub fn of_provider() -> Result<Vec<String>> {
+    let literals = super::architecture::PROVIDER
+        .map(|folder| below(&crate::harness::binaries::repository().join(folder).join("src")));
+    Ok(literals.into_iter().collect::<Result<Vec<_>>>()?.concat())
+}
+
 /// The literals in all sources under `path`, in file order. Skips files named `tests.rs`.
 pub fn below(path: &Path) -> Result<Vec<String>> {
     if path.is_dir() {

@@ -151,7 +151,7 @@ fn package_schema_has_exactly_the_tested_programs() {
         assert!(!types.is_empty(), "{name} lists no type");
         for token in types.iter().map(|name| format!("aws-native:{name}")) {
             assert!(program.contains(&format!("type: {token}\n")), "{name} declares no {token}");
-            let hint = "see generated/report/examples.json and the list in lowering/src/docs/example/written.rs";
+            let hint = "see generated/report/examples.json and the list in crates/lowering/src/docs/example/written.rs";
             assert_eq!(published.remove(&token), Some((title.clone(), program.clone())), "{name}, {token}: {hint}");
         }
     }

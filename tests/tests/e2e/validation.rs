@@ -1,8 +1,9 @@
 //! Checks input validation against independent test vectors.
 
 use cfn::bundle::Bundle;
-use provider::inputs::validate::Schema;
-use provider::lifecycle::{CheckRequest, Lifecycle, Settings};
+use lifecycle::Lifecycle;
+use lifecycle::inputs::validate::Schema;
+use lifecycle::model::requests::{CheckRequest, Settings};
 use serde_json::Value as Json;
 use value::{Map, Urn};
 
@@ -47,7 +48,7 @@ fn agrees_with_an_independent_validator() {
         if model.keys().any(|name| is_output(name)) || line.contains(":null") || is_linted || is_unnamed {
             continue;
         }
-        let mut diagnostics = match provider::model::convert::from_cfn(&row["model"], properties) {
+        let mut diagnostics = match lifecycle::model::convert::from_cfn(&row["model"], properties) {
             Ok(inputs) => diagnostics(resource.token(), inputs),
             Err(error) => vec![error.to_string()],
         };

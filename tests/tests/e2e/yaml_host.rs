@@ -31,7 +31,7 @@ fn failed_program_deletes_nothing_that_it_skipped() {
 
 /// Returns the `yaml` blocks below a heading of the manual.
 fn manual_examples(heading: &str) -> Vec<String> {
-    let page = fs::read_to_string(binaries::repository().join("yaml/README.md")).unwrap().replace("\r\n", "\n");
+    let page = fs::read_to_string(binaries::repository().join("crates/yaml/README.md")).unwrap().replace("\r\n", "\n");
     let section = page.split("\n### ").find(|section| section.starts_with(heading)).unwrap();
     section.split("```").filter_map(|block| block.strip_prefix("yaml\n")).map(str::to_owned).collect()
 }

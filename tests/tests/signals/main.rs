@@ -130,7 +130,7 @@ fn wait_for_exit(pid: u32) {
     }
 }
 
-#[path = "signals"]
+#[path = "."]
 mod slow {
     mod ownership;
     mod sequences;

@@ -5,7 +5,7 @@
 //! |---|---|
 //! | Read a rule's name, data file and locations from the string literals of its Python module | `python` |
 //! | Omit or adjust it, by `cf-schemas/rules.yaml` | `select` |
-//! | Reduce its schema to the keywords that `provider/src/inputs/validate/rules` evaluates | `schema` |
+//! | Reduce its schema to the keywords that `crates/lifecycle/src/inputs/validate/rules` evaluates | `schema` |
 //!
 //! Rules that relate several resources, have a list for each region or have an `enum` of more than 24 values are
 //! omitted. So are cfn-lint's warnings and advice (`W` and `I`), apart from the runtime dates, because AWS may accept

@@ -16,9 +16,10 @@
 //! times would depend on the local clock. Any caller's delete has the same effect. Resending an update is safe, because
 //! a patch that no longer applies is recomputed.
 
+use lifecycle::cloud::codes::Conflict;
+use lifecycle::cloud::event::Event;
+
 use super::api::Mutation;
-use super::codes::Conflict;
-use super::event::Event;
 
 /// The action to take on a conflicting request.
 #[derive(Debug, Clone, PartialEq)]
@@ -115,8 +116,9 @@ pub(super) fn by_requests(
 
 #[cfg(test)]
 mod tests {
+    use lifecycle::cloud::event::Status;
+
     use super::*;
-    use crate::aws::cloud_control::event::Status;
 
     const CREATE: Mutation<'static> = Mutation::Create { desired: "{}" };
     const UPDATE: Mutation<'static> = Mutation::Update { identifier: "q", patch: "[]" };

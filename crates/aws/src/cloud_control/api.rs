@@ -4,11 +4,11 @@
 
 use std::fmt;
 
-use super::Redacted;
-use super::codes;
-use super::error::CloudErrorKind;
-use super::event::Event;
-use super::message_patterns::{REDIRECTED, contains_any};
+use lifecycle::cloud::ending::Ending;
+use lifecycle::cloud::error::CloudErrorKind;
+use lifecycle::cloud::event::Event;
+use lifecycle::cloud::message_patterns::{REDIRECTED, contains_any};
+use lifecycle::cloud::{Redacted, codes};
 
 /// A mutating call with its JSON document, which `Debug` omits.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -91,7 +91,7 @@ pub struct RequestError {
 
 impl RequestError {
     /// Creates a permanent error without request details.
-    pub(crate) fn new(kind: CloudErrorKind, call: &'static str, message: impl Into<String>) -> Self {
+    pub fn new(kind: CloudErrorKind, call: &'static str, message: impl Into<String>) -> Self {
         Self { kind, call, message: message.into(), request_id: None, transient: false, request_token: None }
     }
 
@@ -112,6 +112,14 @@ impl RequestError {
         match handler_code(&self.message).filter(|code| is_generic && !code.is_empty()) {
             Some(code) => CloudErrorKind::Service { code: code.to_owned() },
             None => self.kind.clone(),
+        }
+    }
+
+    /// How a submission that failed so has ended. Only a permanent AWS or credential error proves that nothing started.
+    pub(super) fn ending(&self) -> Ending {
+        match self.kind {
+            CloudErrorKind::Service { .. } | CloudErrorKind::Credentials { .. } if !self.transient => Ending::Rejected,
+            _ => Ending::Open,
         }
     }
 
@@ -210,6 +218,15 @@ mod tests {
             request_id: None,
             transient: false,
             request_token: None,
+        }
+    }
+
+    #[test]
+    fn debug_output_shows_no_document() {
+        let text = r#"{"Password":"canary"}"#;
+        for mutation in [Mutation::Create { desired: text }, Mutation::Update { identifier: "q-1", patch: text }] {
+            let printed = format!("{mutation:?}");
+            assert!(printed.contains("[redacted]") && !printed.contains("canary"), "{printed}");
         }
     }
 

@@ -2,6 +2,10 @@
 
 use std::time::Duration;
 
+use lifecycle::cloud::ending::Ending;
+use lifecycle::cloud::error::CloudErrorKind;
+use lifecycle::cloud::event::{Event, Status};
+use lifecycle::cloud::{CloudControl as _, Operation};
 use serde_json::Value as Json;
 use tokio::time::{Instant, sleep_until, timeout};
 use uuid::Uuid;
@@ -11,14 +15,10 @@ use super::awaiter::{Awaiter, End};
 use super::client::Client;
 use super::create::name_check::NameCheck;
 use super::create::ownership::{ReportedResource, is_same_resource};
-use super::ending::Ending;
-use super::error::CloudErrorKind;
-use super::event::{Event, Status};
 use super::failure::Context;
 use super::outcome::{Interrupt, OperationFailure, interrupted};
-use super::{CloudControl as _, Operation};
-use crate::aws::journal::Entry;
-use crate::aws::journal::entry::next_token;
+use crate::journal::Entry;
+use crate::journal::entry::next_token;
 
 /// How long to wait for a pending submission after an interruption, so that its resource is not orphaned.
 const SUBMIT_GRACE: Duration = Duration::from_millis(400);
@@ -115,7 +115,7 @@ impl<A: Api> Client<A> {
         let first = first.map_err(|error| OperationFailure {
             code: error.code().map(str::to_owned),
             message: error.message.clone(),
-            ending: Ending::of_submission(&error),
+            ending: error.ending(),
             request_token: error.request_token.clone(),
             ..OperationFailure::without_event(context.request(&error))
         })?;

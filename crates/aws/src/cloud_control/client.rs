@@ -6,6 +6,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use lifecycle::cloud::ending::Ending;
+use lifecycle::cloud::error::{CloudError, CloudErrorKind, CreateFailure, UpdateFailure};
+use lifecycle::cloud::receipt::{Receipt, RecordedCreate};
+use lifecycle::cloud::{CloudControl, Created, Model, Operation};
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::state::outline::Outline;
 use metadata::view::{Operation as Handler, Resource};
 use serde_json::Value as Json;
 use tokio::time::Instant;
@@ -18,8 +24,6 @@ use super::create::Creator;
 use super::create::name_check::Names;
 use super::create::ownership::{Origin, Provenance, ReportedResource, claim};
 use super::create::turns::Turns;
-use super::ending::Ending;
-use super::error::{CloudError, CloudErrorKind, CreateFailure, UpdateFailure};
 use super::failure::{Context, Location};
 use super::notices::{NoticeKind, Notices, Once};
 use super::outcome::{Finished, read_interrupted};
@@ -29,12 +33,9 @@ use super::retry::grants::Grants;
 use super::retry::neighbors::Neighbors;
 use super::retry::new_roles::NewRoles;
 use super::retry::siblings::Siblings;
-use super::tracking::{Receipt, RecordedCreate};
-use super::{CloudControl, Created, Model, Operation};
-use crate::aws::rate_limit::{self, RateLimiter};
-use crate::aws::records::RunRecords;
 use crate::config::DEFAULT_MAX_ATTEMPTS;
-use crate::state::outline::Outline;
+use crate::rate_limit::{self, RateLimiter};
+use crate::records::RunRecords;
 
 /// The timeout of optional calls, such as a read after a failure or a cancellation after the deadline.
 pub(super) const BEST_EFFORT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -136,12 +137,12 @@ impl<A: Api> Client<A> {
     }
 
     /// Distinguishes the end of the process from the engine's Cancel, after which the engine still accepts results.
-    pub(crate) fn with_shutdown(self, shutdown: CancellationToken) -> Self {
+    pub fn with_shutdown(self, shutdown: CancellationToken) -> Self {
         Self { shutdown, ..self }
     }
 
     /// Sets whether the user chose the number of attempts, even if it equals the default.
-    pub(crate) fn with_explicit_attempts(self, is_explicit: bool) -> Self {
+    pub fn with_explicit_attempts(self, is_explicit: bool) -> Self {
         Self { attempts: Attempts { is_explicit, ..self.attempts }, ..self }
     }
 
@@ -152,7 +153,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Sets the limiter that observes the responses of the API.
-    pub(crate) fn with_rate_limiter(self, rate_limiter: RateLimiter) -> Self {
+    pub fn with_rate_limiter(self, rate_limiter: RateLimiter) -> Self {
         Self { rate_limiter, ..self }
     }
 
@@ -203,7 +204,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Shows a message, without letting an unresponsive engine delay shutdown.
-    pub(crate) async fn show(&self, kind: NoticeKind, urn: &str, message: &str) {
+    pub async fn show(&self, kind: NoticeKind, urn: &str, message: &str) {
         tokio::select! {
             biased;
             () = self.notices.show(kind, urn, message) => {}
@@ -228,6 +229,10 @@ impl<A: Api> Client<A> {
 }
 
 impl<A: Api> CloudControl for Client<A> {
+    fn conceal(&self, secrets: &Secrets) {
+        super::tap::record_secrets(secrets);
+    }
+
     async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
         Ok(self.find(operation, identifier).await?.map(|found| found.model))
     }

@@ -2,19 +2,16 @@
 
 use std::time::Duration;
 
+use lifecycle::cloud::Operation;
+use lifecycle::cloud::{DEFAULT_DEADLINE, UNBOUNDED};
 use metadata::view::Operation as Handler;
 use tokio::time::Instant;
 
-use super::Operation;
 use super::api::Mutation;
 use super::client::Client;
 
-/// The timeout of a read, and of a handler whose schema specifies none.
-pub const DEFAULT_DEADLINE: Duration = Duration::from_secs(2 * 60 * 60);
 /// The longest timeout that a schema can specify; applies to types whose schema is unknown.
 const MAX_HANDLER_TIMEOUT: Duration = Duration::from_secs(36 * 60 * 60);
-/// The [`Operation::deadline`] of a mutation without a custom timeout.
-pub(crate) const UNBOUNDED: Duration = Duration::MAX;
 /// Added to a handler's timeout: that does not include queueing and hooks, and AWS reports its expiry itself.
 const QUEUE_MARGIN: Duration = Duration::from_secs(10 * 60);
 

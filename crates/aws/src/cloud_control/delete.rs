@@ -1,16 +1,16 @@
 //! Deletes resources, except those that the stack is not known to own.
 
+use lifecycle::cloud::codes::Conflict;
+use lifecycle::cloud::ending::{Cause, Ending};
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl as _, CloudError, CloudErrorKind, Operation};
 use metadata::view::Operation as Handler;
 use tokio::time::Instant;
 
 use super::api::{Api, Mutation};
 use super::attempt::Submission;
 use super::client::{BEST_EFFORT_TIMEOUT, Client};
-use super::codes::Conflict;
-use super::ending::{Cause, Ending};
 use super::outcome::OperationFailure;
-use super::tracking::RecordedCreate;
-use super::{CloudControl as _, CloudError, CloudErrorKind, Operation};
 
 impl<A: Api> Client<A> {
     /// Deletes the resource, unless this run has just recovered it or its interrupted create leaves it unproven.

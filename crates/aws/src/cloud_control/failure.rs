@@ -4,9 +4,10 @@
 
 use std::fmt::Write as _;
 
+use lifecycle::cloud::error::{CloudError, CloudErrorKind, Report};
+use lifecycle::cloud::event::{Event, Hook};
+
 use super::api::RequestError;
-use super::error::{CloudError, CloudErrorKind, Report};
-use super::event::{Event, Hook};
 
 pub(super) const NO_REASON: &str = "AWS returned no error message";
 
@@ -138,8 +139,9 @@ pub fn seconds(duration: std::time::Duration) -> String {
 
 #[cfg(test)]
 mod tests {
+    use lifecycle::cloud::event::Status;
+
     use super::*;
-    use crate::aws::cloud_control::event::Status;
 
     fn context<'a>(location: &'a Location, identifier: Option<&'a str>) -> Context<'a> {
         Context { type_name: "AWS::S3::Bucket", operation: "CREATE", identifier, request_token: Some("t-1"), location }

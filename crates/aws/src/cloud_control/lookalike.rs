@@ -7,10 +7,9 @@
 //! becomes an ARN, `/hostedzone/` is removed, a user's email address becomes a UUID. The rule therefore covers only
 //! what a prefix search can return: the resource's own name is longer, and the rest of the identifier is the same.
 
+use lifecycle::cloud::Model;
 use metadata::view::Resource;
 use serde_json::Value as Json;
-
-use super::Model;
 
 /// Whether `model` belongs to a resource whose name only starts with the one in `identifier`.
 pub(super) fn is_lookalike(resource: Resource, identifier: &str, model: &Model) -> bool {

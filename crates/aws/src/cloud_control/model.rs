@@ -1,9 +1,8 @@
 //! Parses resource models.
 
 use cfn::json::depth;
+use lifecycle::cloud::Model;
 use value::MAX_DEPTH;
-
-use super::Model;
 
 /// Parses a resource's properties.
 ///

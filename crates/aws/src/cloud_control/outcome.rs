@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
+use lifecycle::cloud::codes::Conflict;
+use lifecycle::cloud::ending::Ending;
+use lifecycle::cloud::error::{CloudError, CloudErrorKind};
+use lifecycle::cloud::event::Event;
+
 use super::api::RequestError;
-use super::codes::Conflict;
 use super::create::ownership::{ReportedResource, is_same_resource};
-use super::ending::Ending;
-use super::error::{CloudError, CloudErrorKind};
-use super::event::Event;
 use super::failure::{Context, seconds};
 
 /// An operation that succeeded.

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use lifecycle::cloud::Operation;
+use lifecycle::cloud::common_codes::Kind;
 use tokio::time::{Instant, sleep};
 
 use super::api::Api;
@@ -11,9 +13,8 @@ use super::client::Client;
 use super::notices::NoticeKind;
 use super::outcome::Interrupt;
 use super::progress::Progress;
-use super::{Operation, backoff, retry};
-use crate::aws::identity::codes::Kind;
-use crate::aws::rate_limit::{self, throttled_time};
+use super::{backoff, retry};
+use crate::rate_limit::{self, throttled_time};
 
 impl<A: Api> Client<A> {
     /// Polls until the request ends. `watch` is `None` when waiting for another operation's request.

@@ -4,9 +4,10 @@
 
 use std::time::Duration;
 
-use super::event::Event;
+use lifecycle::cloud::event::Event;
+use lifecycle::diagnostics::redact::Secrets;
+
 use super::failure::seconds;
-use crate::diagnostics::redact::Secrets;
 
 /// The minimum time before the first line and between lines.
 const MIN_INTERVAL: Duration = Duration::from_secs(3);
@@ -77,10 +78,10 @@ pub(super) fn one_line(text: String) -> String {
 
 #[cfg(test)]
 mod tests {
+    use lifecycle::cloud::event::Status;
     use value::Value;
 
     use super::*;
-    use crate::aws::cloud_control::event::Status;
 
     /// Feeds (second, message) events and returns the lines with their seconds.
     fn lines(events: &[(u64, &str)], secrets: Option<&Secrets>) -> Vec<String> {

@@ -2,20 +2,21 @@
 
 use std::time::Duration;
 
+use lifecycle::cloud::codes::handler_code;
+use lifecycle::cloud::error::{CloudError, CloudErrorKind};
+use lifecycle::cloud::{Created, Model, Operation};
 use metadata::view::Resource;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::api::{Api, RequestError};
 use super::client::{BEST_EFFORT_TIMEOUT, Client};
-use super::codes::handler_code;
 use super::create::name_check::explicit_identifier;
 use super::create::ownership::ReportedResource;
-use super::error::{CloudError, CloudErrorKind};
 use super::failure::Context;
 use super::lookalike::is_lookalike;
 use super::outcome::read_interrupted;
-use super::{Created, Model, Operation, backoff, model};
-use crate::aws::rate_limit;
+use super::{backoff, model};
+use crate::rate_limit;
 
 /// The time allowed for the read even if the operation's deadline is nearer.
 const MIN_READ_TIMEOUT: Duration = Duration::from_secs(30);

@@ -3,6 +3,10 @@
 use std::pin::pin;
 use std::time::Duration;
 
+use lifecycle::cloud::codes::handler_code;
+use lifecycle::cloud::ending::Ending;
+use lifecycle::cloud::event::Event;
+use lifecycle::cloud::{CloudControl as _, Operation};
 use metadata::view::Operation as Handler;
 use tokio::time::{Instant, sleep_until};
 
@@ -11,17 +15,14 @@ use super::api::{Api, Mutation};
 use super::attempt::Submission;
 use super::awaiter::Awaiter;
 use super::client::{Client, MAX_DEADLINE};
-use super::codes::handler_code;
 use super::create::ownership::ReportedResource;
-use super::ending::Ending;
-use super::event::Event;
 use super::notices::NoticeKind;
 use super::outcome::{Finished, OperationFailure, join_identifiers};
+use super::retry;
 use super::retry::clock::{Policy, Remaining, RetryClock};
 use super::retry::neighbors::FailedRequest;
 use super::retry::siblings::Sibling;
-use super::{CloudControl as _, Operation, retry};
-use crate::aws::rate_limit::throttled_time;
+use crate::rate_limit::throttled_time;
 
 /// The facts of one call that decide about its retries.
 struct Retries<'a> {

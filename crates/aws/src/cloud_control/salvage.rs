@@ -7,9 +7,8 @@ use std::time::SystemTime;
 
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
+use lifecycle::cloud::event::{Event, Hook, Status};
 use serde_json::{Map, Value as Json};
-
-use super::event::{Event, Hook, Status};
 
 /// Extracts the event, skipping mistyped fields. The response to a submission needs only a request token.
 pub(super) fn event(body: &[u8], is_submission: bool) -> Option<Event> {

@@ -6,6 +6,7 @@
 
 use std::time::Duration;
 
+use lifecycle::cloud::event::Event;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::api::{Api, Mutation};
@@ -14,7 +15,6 @@ use super::awaiter::{Awaiter, End, Step};
 use super::client::Client;
 use super::create::name_check::NameCheck;
 use super::create::ownership::{Provenance, ReportedResource};
-use super::event::Event;
 use super::model;
 use super::notices::NoticeKind;
 use super::outcome::Interrupt;

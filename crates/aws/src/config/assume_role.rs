@@ -56,7 +56,7 @@ pub enum WebToken {
 }
 
 /// Each role nests one SDK call in another, so the length of a chain is bounded.
-pub(crate) const MAX_ROLES: usize = 16;
+pub const MAX_ROLES: usize = 16;
 
 /// STS's own limits for `DurationSeconds`.
 const DURATION_SECONDS: std::ops::RangeInclusive<i64> = 900..=43_200;
@@ -138,7 +138,7 @@ impl AssumeRole {
 impl WebIdentity {
     const KEY: &'static str = "assumeRoleWithWebIdentity";
     /// The default of STS, which every role allows. A token often expires within minutes, so a renewal may be impossible.
-    pub(crate) const DEFAULT_DURATION: Duration = Duration::from_hours(1);
+    pub const DEFAULT_DURATION: Duration = Duration::from_hours(1);
 
     /// Reads the setting, if present. `expand` expands a leading home directory in a path.
     pub(super) fn read(reader: &Reader<'_>, expand: &dyn Fn(&str) -> String) -> Result<Option<Self>, ConfigError> {

@@ -1,8 +1,9 @@
 //! Parses `autoNaming`.
 
+use lifecycle::model::requests::AutoNamingSettings;
+
 use super::error::ConfigError;
 use super::parse::Reader;
-use crate::model::requests::AutoNamingSettings;
 
 /// Bounds `randomSuffixMinLength`, and with it the memory for each name.
 const MAX_SUFFIX_LENGTH: i64 = 256;

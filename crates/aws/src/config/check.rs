@@ -2,6 +2,7 @@
 //!
 //! The engine does not check a provider that it loads from state, so safety must not depend on these checks.
 
+use lifecycle::model::requests::CheckFailure;
 use value::{Map, Value};
 
 use super::parse::Reader;
@@ -9,7 +10,6 @@ use super::{
     AccountGuard, AssumeRole, ConfigError, Endpoints, WebIdentity, attempts, auto_naming, credentials, exclusive_lists,
     formats, keys, lock, protection, tags, unlisted_items,
 };
-use crate::model::requests::CheckFailure;
 
 /// Settings that are accepted and ignored.
 const NO_OP_KEYS: [&str; 3] = ["skipGetEc2Platforms", "skipMetadataApiCheck", "skipRegionValidation"];

@@ -9,20 +9,20 @@ use super::parse::{Reader, merge};
 
 /// The profile, the credentials file, certificate verification and S3 addressing.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Connection {
+pub struct Connection {
     /// `profile`. Its region, endpoints and CA bundle also apply with configured keys.
-    pub(crate) profile: Option<String>,
+    pub profile: Option<String>,
     /// `sharedCredentialsFile`.
-    pub(crate) credentials_file: Option<String>,
+    pub credentials_file: Option<String>,
     /// `insecure`: server certificates are not verified.
-    pub(crate) insecure: bool,
+    pub insecure: bool,
     /// `s3UsePathStyle`.
-    pub(crate) s3_use_path_style: bool,
+    pub s3_use_path_style: bool,
 }
 
 impl Connection {
     /// Reads the settings from the same sources as [`super::read`].
-    pub(crate) fn read(args: &Map, variables: &BTreeMap<String, String>) -> Result<Self, ConfigError> {
+    pub fn read(args: &Map, variables: &BTreeMap<String, String>) -> Result<Self, ConfigError> {
         let values = merge(args, variables);
         let reader = Reader::new(&values);
         Ok(Self {

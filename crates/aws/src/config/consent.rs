@@ -8,22 +8,21 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle::state_keys::is_reserved;
 use sha2::{Digest as _, Sha256};
 use value::{Map, Urn, Value};
 
-use crate::state_keys::is_reserved;
-
 /// The name of the setting.
-pub(crate) const SETTING: &str = "allowDataLossOnce";
+pub const SETTING: &str = "allowDataLossOnce";
 
 /// Starts a digest of inputs. It is not a hexadecimal digit.
 const OF_INPUTS: char = 'i';
 
 /// The consents that are set.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub(crate) struct Consents {
-    pub(crate) keys: BTreeSet<String>,
-    pub(crate) digests: BTreeSet<String>,
+pub struct Consents {
+    pub keys: BTreeSet<String>,
+    pub digests: BTreeSet<String>,
 }
 
 impl FromIterator<(String, String)> for Consents {
@@ -40,7 +39,7 @@ impl FromIterator<(String, String)> for Consents {
 /// The digest of one record. `created_at` distinguishes the records that have had one id.
 ///
 /// It omits the logical name, so that one consent covers a replacement under an alias.
-pub(crate) fn of_record(urn: &Urn, id: &str, created_at: Option<f64>) -> String {
+pub fn of_record(urn: &Urn, id: &str, created_at: Option<f64>) -> String {
     let created_at = created_at.map(|time| format!("{time:.0}")).unwrap_or_default();
     digest(&[urn.stack(), urn.type_token(), id, &created_at])
 }
@@ -49,24 +48,24 @@ pub(crate) fn of_record(urn: &Urn, id: &str, created_at: Option<f64>) -> String 
 /// digests of this kind that were set when it was created.
 ///
 /// It omits secrets, which could otherwise be guessed from the stack's config.
-pub(crate) fn of_inputs(urn: &Urn, inputs: &Map) -> String {
+pub fn of_inputs(urn: &Urn, inputs: &Map) -> String {
     let own = inputs.iter().filter(|(name, _)| !is_reserved(name));
     let plain = Value::object(own.map(|(name, input)| (name.clone(), without_secrets(input))));
     let json = value::json::to_json(&plain).unwrap_or_default().to_string();
     format!("{OF_INPUTS}{}", digest(&[urn.stack(), urn.type_token(), urn.name(), &json]))
 }
 
-pub(crate) fn is_of_inputs(digest: &str) -> bool {
+pub fn is_of_inputs(digest: &str) -> bool {
     digest.starts_with(OF_INPUTS)
 }
 
 /// The key of a resource's consent. The CLI would ask for `--secret` if it had a word such as `token` from a logical name.
-pub(crate) fn key(urn: &Urn) -> String {
+pub fn key(urn: &Urn) -> String {
     format!("urn{}", hex::encode(&Sha256::digest(urn.as_str())[..4]))
 }
 
 /// The value of a consent. The CLI would read a leading hyphen as a flag.
-pub(crate) fn format(label: &str, digests: &[&str]) -> String {
+pub fn format(label: &str, digests: &[&str]) -> String {
     format!("{}@{}", label.trim_start_matches('-'), digests.join("."))
 }
 

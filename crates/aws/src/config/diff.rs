@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle::model::requests::ChangeKind;
 use value::{Map, Value};
 
 use super::parse::Reader;
 use super::{keys, protection, region};
-use crate::model::requests::ChangeKind;
 
 /// The differences between two configurations.
 #[derive(Debug, Clone, Default, PartialEq)]

@@ -4,10 +4,11 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle::diagnostics::suggest;
 use value::{Map, Value};
 
-use super::{ConfigError, parse::Reader};
-use crate::diagnostics::suggest;
+use super::ConfigError;
+use super::parse::Reader;
 
 /// Endpoint URLs by lower-cased service identifier, for example `cloudcontrol`, `sts`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -1,9 +1,10 @@
 //! Parses `exclusiveLists`.
 
+use lifecycle::diagnostics::suggest;
+use lifecycle::model::shared_lists;
+
 use super::ConfigError;
 use super::parse::Reader;
-use crate::diagnostics::suggest;
-use crate::model::shared_lists;
 
 const KEY: &str = "exclusiveLists";
 

@@ -3,7 +3,7 @@
 use super::Environment;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Frontend {
+pub enum Frontend {
     Cli,
     /// It runs the CLI, but often in a temporary folder.
     AutomationApi,
@@ -15,7 +15,7 @@ pub(crate) enum Frontend {
 
 impl Frontend {
     /// Each sets a variable for the engine, which its plugins inherit.
-    pub(crate) fn detect(environment: Environment<'_>) -> Self {
+    pub fn detect(environment: Environment<'_>) -> Self {
         let signs =
             [("UBX_ENGINE", Self::Ubx), ("SST_SERVER", Self::Sst), ("PULUMI_AUTOMATION_API", Self::AutomationApi)];
         signs.into_iter().find(|(name, _)| environment(name).is_some()).map_or(Self::Cli, |(_, frontend)| frontend)

@@ -5,13 +5,15 @@ use std::collections::BTreeMap;
 use value::{Map, Urn};
 
 use super::{ConfigError, parse};
-use crate::inputs::composite_ids;
 
 const KEY: &str = "ignoreRules";
 
+/// The name by which the setting silences the warning about a composite `id`.
+pub const COMPOSITE_ID_RULE: &str = "composite-id";
+
 /// The rules that Check does not report.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub(crate) struct IgnoredRules(Vec<Entry>);
+pub struct IgnoredRules(Vec<Entry>);
 
 /// `RULE` or `RULE:RESOURCE`.
 #[derive(Debug, Clone, PartialEq)]
@@ -23,7 +25,7 @@ struct Entry {
 
 impl IgnoredRules {
     /// Reads the arguments of Configure; see [`super::read`].
-    pub(crate) fn read(args: &Map, variables: &BTreeMap<String, String>) -> Result<Self, ConfigError> {
+    pub fn read(args: &Map, variables: &BTreeMap<String, String>) -> Result<Self, ConfigError> {
         let entries = parse::Reader::new(&parse::merge(args, variables)).strings(KEY)?.unwrap_or_default();
         let entry = |text: &String| match text.split_once(':') {
             Some((rule, resource)) => {
@@ -34,7 +36,7 @@ impl IgnoredRules {
         Ok(Self(entries.iter().map(entry).collect()))
     }
 
-    pub(crate) fn ignores(&self, rule: &str, urn: &Urn) -> bool {
+    pub fn ignores(&self, rule: &str, urn: &Urn) -> bool {
         self.0.iter().any(|entry| {
             entry.rule.eq_ignore_ascii_case(rule)
                 && entry.resource.as_deref().is_none_or(|name| name == urn.name() || name == urn.as_str())
@@ -43,12 +45,12 @@ impl IgnoredRules {
 
     /// Warns about entries that name no rule. They are not errors, because a later version may drop a rule. An entry
     /// is not quoted, because it may be secret. No name is suggested, because unrelated rules differ in one digit.
-    pub(crate) fn warnings(&self, names: impl Fn() -> Vec<&'static str>) -> Vec<String> {
+    pub fn warnings(&self, names: impl Fn() -> Vec<&'static str>) -> Vec<String> {
         let warning = |(index, entry): (usize, &Entry)| {
             let names = names();
             // A build from another source of schemas has no rules.
             if names.is_empty()
-                || names.iter().chain([&composite_ids::RULE]).any(|name| name.eq_ignore_ascii_case(&entry.rule))
+                || names.iter().chain([&COMPOSITE_ID_RULE]).any(|name| name.eq_ignore_ascii_case(&entry.rule))
             {
                 return None;
             }

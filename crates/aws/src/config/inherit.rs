@@ -11,7 +11,7 @@ use super::consent;
 use super::keys::KEYS;
 
 /// The variable in which the engine passes a plugin the stack's settings in the plugin's namespace, as a JSON object.
-pub(crate) const VARIABLE: &str = "PULUMI_CONFIG";
+pub const VARIABLE: &str = "PULUMI_CONFIG";
 
 /// Marks inputs that already include the inherited settings, so that a stored provider ignores later changes.
 const MARKER: &str = "__inherited";
@@ -24,7 +24,7 @@ const GROUPS: [&[&str]; 3] = [
 ];
 
 /// Returns the package of a default provider, or `None` for an explicit one.
-pub(crate) fn default_provider_package(urn: &Urn) -> Option<&str> {
+pub fn default_provider_package(urn: &Urn) -> Option<&str> {
     let version = urn.name().strip_prefix("default")?;
     let is_default = version.is_empty() || version.strip_prefix('_')?.starts_with(|c: char| c.is_ascii_digit());
     urn.type_token().strip_prefix("pulumi:providers:").filter(|_| is_default)
@@ -34,7 +34,7 @@ pub(crate) fn default_provider_package(urn: &Urn) -> Option<&str> {
 ///
 /// The engine passes them decrypted and unmarked, so all but the region are treated as secrets. A diff therefore hides
 /// inherited default tags, unless the stack sets the package's own `defaultTags`.
-pub(crate) fn apply(inputs: &mut Map, stack_json: &str) {
+pub fn apply(inputs: &mut Map, stack_json: &str) {
     if inputs.insert(MARKER.to_owned(), true.into()).is_some() {
         return;
     }

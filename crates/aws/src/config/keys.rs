@@ -25,10 +25,9 @@
 //! - `defaultTags` as a plain map, `cloudcontrolapi` in `endpoints`, and keys in snake case such as `auto_trim`.
 //! - `defaultTags` for the types that only this provider tags, so it removes those tags.
 
+use lifecycle::diagnostics::commands::{Argument, Pulumi};
+use lifecycle::diagnostics::suggest;
 use value::{Map, Value};
-
-use crate::diagnostics::commands::{Argument, Pulumi};
-use crate::diagnostics::suggest;
 
 /// Every setting. The package schema has the same keys, for stack configuration and for explicit providers.
 pub const KEYS: &[&str] = &[
@@ -123,7 +122,7 @@ pub(super) fn is_declared(parent: &str, key: &str) -> bool {
 
 /// Whether `name` stands for the declared `property` of an object setting: in any letter case, as for the Go provider, or
 /// in snake_case, which the Python SDK sends if the program passes a dict.
-pub(crate) fn is_spelling(name: &str, property: &str) -> bool {
+pub fn is_spelling(name: &str, property: &str) -> bool {
     name.eq_ignore_ascii_case(property) || is_snake_case_of(name, property)
 }
 

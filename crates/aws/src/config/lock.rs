@@ -38,12 +38,12 @@ use value::{Map, Urn, Value};
 use super::ConfigError;
 use super::parse::Reader;
 
-pub(crate) const KEY: &str = "maxRetryRateTokens";
-pub(crate) const VALUE: &str = "rust-provider-only";
+pub const KEY: &str = "maxRetryRateTokens";
+pub const VALUE: &str = "rust-provider-only";
 
 /// The content of [`KEY`] in a configuration or in a provider's inputs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Setting {
+pub enum Setting {
     Unset,
     Lock,
     /// A number, or a mistake. It is never overwritten.
@@ -51,7 +51,7 @@ pub(crate) enum Setting {
 }
 
 impl Setting {
-    pub(crate) fn of(value: Option<&Value>) -> Self {
+    pub fn of(value: Option<&Value>) -> Self {
         match value.map(Value::unsecret) {
             None | Some(Value::Null) => Self::Unset,
             Some(Value::String(text)) if text.is_empty() => Self::Unset,
@@ -68,7 +68,7 @@ pub(super) fn retry_rate_tokens(reader: &Reader<'_>) -> Result<Option<i64>, Conf
 
 /// Whether CheckConfig adds the lock to a provider's inputs. An explicit provider gets none of the stack's configuration,
 /// which is `stack_json`, so the Go provider could otherwise destroy its resources.
-pub(crate) fn is_missing(urn: &str, inputs: &Map, stack_json: &str) -> bool {
+pub fn is_missing(urn: &str, inputs: &Map, stack_json: &str) -> bool {
     let is_locked = || {
         let config: BTreeMap<String, String> = serde_json::from_str(stack_json).unwrap_or_default();
         config.get(KEY).is_some_and(|value| value == VALUE)

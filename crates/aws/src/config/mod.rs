@@ -1,30 +1,29 @@
 //! The provider's typed, validated configuration.
 //!
 //! [`read`] implements the parsing for Configure; [`check`] and [`diff()`] implement CheckConfig and DiffConfig. This
-//! module performs no I/O. [`crate::aws::identity`] resolves profiles, credentials and the account.
+//! module performs no I/O. [`crate::identity`] resolves profiles, credentials and the account.
 
 use std::collections::BTreeMap;
 
+use lifecycle::model::requests::Settings;
 use value::{Map, Urn};
 
-use crate::model::requests::Settings;
-
 pub use account_guard::AccountGuard;
-pub(crate) use assume_role::MAX_ROLES;
+pub use assume_role::MAX_ROLES;
 pub use assume_role::{AssumeRole, WebIdentity, WebToken};
 pub use attempts::DEFAULT_MAX_ATTEMPTS;
-pub(crate) use connection::Connection;
+pub use connection::Connection;
 pub use credentials::Credentials;
-pub(crate) use credentials::{expand_home, home_directory};
+pub use credentials::{expand_home, home_directory};
 pub use diff::{ConfigDiff, diff};
 pub use endpoints::{Endpoints, SERVICES, shown_url};
 pub use error::ConfigError;
-pub(crate) use frontend::Frontend;
-pub(crate) use ignored_rules::IgnoredRules;
+pub use frontend::Frontend;
+pub use ignored_rules::{COMPOSITE_ID_RULE, IgnoredRules};
 pub use secret::{NOT_SENDABLE, Secret, sendable};
-pub(crate) use service_names::CALLED_SERVICES;
-pub(crate) use stack::{FORMER_REGION, FormerRegions, StackSettings};
-pub(crate) use unlisted_items::UNLISTED_ITEMS;
+pub use service_names::CALLED_SERVICES;
+pub use stack::{FORMER_REGION, FormerRegions, StackSettings};
+pub use unlisted_items::UNLISTED_ITEMS;
 pub use warnings::warnings;
 
 mod account_guard;
@@ -33,7 +32,7 @@ mod attempts;
 mod auto_naming;
 pub mod check;
 mod connection;
-pub(crate) mod consent;
+pub mod consent;
 mod credentials;
 mod diff;
 mod endpoints;
@@ -42,14 +41,14 @@ mod exclusive_lists;
 mod formats;
 mod frontend;
 mod ignored_rules;
-pub(crate) mod inherit;
+pub mod inherit;
 pub mod keys;
-pub(crate) mod lock;
-pub(crate) mod old_sdk;
+pub mod lock;
+pub mod old_sdk;
 mod parse;
-pub(crate) mod protection;
-pub(crate) mod redaction;
-pub(crate) mod region;
+pub mod protection;
+pub mod redaction;
+pub mod region;
 mod secret;
 mod service_names;
 mod stack;
@@ -88,9 +87,9 @@ pub struct Configuration {
     /// The settings that affect the lifecycle.
     pub settings: Settings,
     /// The settings that apply to every source of credentials.
-    pub(crate) connection: Connection,
+    pub connection: Connection,
     /// The settings of the rules across a stack.
-    pub(crate) stack: StackSettings,
+    pub stack: StackSettings,
 }
 
 impl Configuration {

@@ -7,11 +7,11 @@ use value::Map;
 const FIRST_WITH_CURRENT_NAMES: Version = Version::new(0, 72, 0);
 
 /// It is not an error, because a program that uses none of the renamed properties works.
-pub(crate) fn warning(args: &Map) -> Option<String> {
+pub fn warning(args: &Map) -> Option<String> {
     of_version(&Version::parse(args.get("version")?.as_str()?.trim_start_matches('v')).ok()?)
 }
 
-pub(crate) fn of_version(version: &Version) -> Option<String> {
+pub fn of_version(version: &Version) -> Option<String> {
     (*version < FIRST_WITH_CURRENT_NAMES).then(|| {
         format!(
             "the program or its state uses the aws-native SDK {version}, which is too old for this provider.\n  \

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle::model::convert::MAX_EXACT_INTEGER;
 use value::{Map, Value};
 
 use super::{ConfigError, keys};
-use crate::model::convert::MAX_EXACT_INTEGER;
 
 /// Reads keys of one object; `prefix` names it in errors.
 pub(super) struct Reader<'a> {

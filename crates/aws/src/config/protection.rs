@@ -24,7 +24,7 @@ use super::parse::Reader;
 use super::{ConfigError, UNLISTED_ITEMS, consent, inherit};
 
 /// The key of the copy in an explicit provider's inputs.
-pub(crate) const KEY: &str = "__stackProtection";
+pub const KEY: &str = "__stackProtection";
 
 const FLAG: &str = "protectData";
 const LOSSES: &str = "allowDataLoss";
@@ -91,7 +91,7 @@ pub(super) fn consents(values: &Map) -> Result<BTreeMap<String, String>, ConfigE
 ///
 /// `ignoreChanges` can carry the old copy over. An attached provider gets no `stack_json`, so it needs the consents and
 /// answers in its inputs.
-pub(crate) fn unstored(urn: Option<&Urn>, stack_json: &str) -> impl Iterator<Item = &'static str> + use<> {
+pub fn unstored(urn: Option<&Urn>, stack_json: &str) -> impl Iterator<Item = &'static str> + use<> {
     let is_default = urn.and_then(inherit::default_provider_package) == Some("aws-native");
     let config = stack_config(stack_json);
     let answers =
@@ -100,7 +100,7 @@ pub(crate) fn unstored(urn: Option<&Urn>, stack_json: &str) -> impl Iterator<Ite
 }
 
 /// The value of [`KEY`] that CheckConfig gives the provider `urn`. A default provider has the settings themselves.
-pub(crate) fn to_store(urn: &Urn, olds: &Map, stack_json: &str) -> Option<Value> {
+pub fn to_store(urn: &Urn, olds: &Map, stack_json: &str) -> Option<Value> {
     if inherit::default_provider_package(urn).is_some() {
         return None;
     }

@@ -1,10 +1,10 @@
 //! Keeps the secrets in the provider's settings out of messages, in every spelling in which one can repeat them.
 
+use lifecycle::diagnostics::redact::{self, Secrets};
+use lifecycle::model::requests::CheckFailure;
 use value::{Map, Value};
 
 use super::{check, keys, protection, region};
-use crate::diagnostics::redact::{self, Secrets};
-use crate::model::requests::CheckFailure;
 
 /// The settings that the error of a later call can quote, because credentials and endpoints are used lazily.
 const CONNECTION: [&str; 8] = [
@@ -21,7 +21,7 @@ const CONNECTION: [&str; 8] = [
 const MIN_LATER_LENGTH: usize = 8;
 
 /// The settings that have a credential, as secrets. The default provider gets them as the stack's configuration has them.
-pub(crate) fn credentials(settings: &Map) -> Map {
+pub fn credentials(settings: &Map) -> Map {
     let has_field = |value: &Value| {
         let is_credential =
             |name: &String| ["externalId", "webIdentityToken"].iter().any(|it| keys::is_spelling(name, it));
@@ -37,14 +37,14 @@ pub(crate) fn credentials(settings: &Map) -> Map {
 }
 
 /// The secrets to redact from the messages of Configure and `doctor`.
-pub(crate) fn secrets(settings: &Map) -> Secrets {
+pub fn secrets(settings: &Map) -> Secrets {
     // CheckConfig does not receive that key, and must divide the warnings as Configure does.
     collect(settings.iter().filter(|(key, _)| *key != protection::KEY), 0)
 }
 
 /// The failures of CheckConfig, which quote no value. The engine unwraps every secret for that call, and prints the
 /// setting beside its failure, as `[secret]` if it is one.
-pub(crate) fn failures(settings: &Map) -> Vec<CheckFailure> {
+pub fn failures(settings: &Map) -> Vec<CheckFailure> {
     let marked = all_secret(settings);
     let without_values = |CheckFailure { property, reason, kind }| {
         let own = collect(marked.iter().filter(|(key, _)| **key == property), 0);
@@ -55,7 +55,7 @@ pub(crate) fn failures(settings: &Map) -> Vec<CheckFailure> {
 }
 
 /// The warnings that quote a value and so wait for Configure, which knows the secrets, and then the others.
-pub(crate) fn warnings(settings: &Map) -> (Vec<String>, Vec<String>) {
+pub fn warnings(settings: &Map) -> (Vec<String>, Vec<String>) {
     let warnings = super::warnings(settings);
     let values = if warnings.is_empty() { Secrets::NONE } else { secrets(&all_secret(settings)) };
     warnings.into_iter().partition(|warning| values.hide(warning.clone()) != *warning)
@@ -66,7 +66,7 @@ fn all_secret(settings: &Map) -> Map {
 }
 
 /// The secrets to redact from the messages of all later calls.
-pub(crate) fn connection_secrets(settings: &Map) -> Secrets {
+pub fn connection_secrets(settings: &Map) -> Secrets {
     collect(settings.iter().filter(|(key, _)| CONNECTION.contains(&key.as_str())), MIN_LATER_LENGTH)
 }
 

@@ -1,20 +1,20 @@
 //! Region names: their format and likely typos.
 
+use lifecycle::diagnostics::commands::{Argument, Pulumi};
 use value::Map;
 
 use super::ConfigError;
 use super::parse::Reader;
-use crate::diagnostics::commands::{Argument, Pulumi};
 
 /// Finds the region that applies to provider inputs without one, as `(origin, region)`.
-pub(crate) type Fallback<'a> = &'a dyn Fn(&Map) -> Option<(String, String)>;
+pub type Fallback<'a> = &'a dyn Fn(&Map) -> Option<(String, String)>;
 
 /// Compound directions come first, so that they match before their last part.
 const DIRECTIONS: [&str; 9] =
     ["northeast", "northwest", "southeast", "southwest", "central", "north", "south", "east", "west"];
 
 /// Rejects a region that cannot be part of a host name. The SDK sends no request with one.
-pub(crate) fn validate(name: &str) -> Result<(), ConfigError> {
+pub fn validate(name: &str) -> Result<(), ConfigError> {
     match problem(name) {
         Some(reason) if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.')) => {
             Err(ConfigError::Form { key: "region".to_owned(), reason })
@@ -30,14 +30,14 @@ pub(super) fn configured_warning(inputs: &Map) -> Option<String> {
 }
 
 /// A warning if the region comes from the environment or a profile and looks mistyped.
-pub(crate) fn fallback_warning(inputs: &Map, fallback: Fallback<'_>) -> Option<String> {
+pub fn fallback_warning(inputs: &Map, fallback: Fallback<'_>) -> Option<String> {
     let (origin, name) = configured(inputs).ok()?.is_none().then(|| fallback(inputs))??;
     typo_warning(inputs, &origin, &name)
 }
 
 /// A warning if the region is that of an unnamed default profile. The stack may set `aws:region`, which the engine does
 /// not pass to this provider.
-pub(crate) fn implicit_warning(inputs: &Map, implicit: impl FnOnce() -> Option<String>) -> Option<String> {
+pub fn implicit_warning(inputs: &Map, implicit: impl FnOnce() -> Option<String>) -> Option<String> {
     if configured(inputs).ok()?.is_some() {
         return None;
     }
@@ -57,7 +57,7 @@ pub(super) fn command() -> String {
 }
 
 /// A warning if the region changes although no `region` was edited: it was added or removed, or a profile has it.
-pub(crate) fn change_warning(olds: &Map, news: &Map, fallback: Fallback<'_>) -> Option<String> {
+pub fn change_warning(olds: &Map, news: &Map, fallback: Fallback<'_>) -> Option<String> {
     let in_effect = |inputs| configured(inputs).ok()?.or_else(|| Some(fallback(inputs)?.1));
     let old = in_effect(olds)?;
     let new = in_effect(news)?;
@@ -75,7 +75,7 @@ pub(crate) fn change_warning(olds: &Map, news: &Map, fallback: Fallback<'_>) -> 
 }
 
 /// Whether two strings name the same region.
-pub(crate) fn is_same(one: &str, other: &str) -> bool {
+pub fn is_same(one: &str, other: &str) -> bool {
     one.trim().eq_ignore_ascii_case(other.trim())
 }
 
@@ -111,7 +111,7 @@ pub(super) fn normalize(name: &str) -> Option<String> {
 }
 
 /// Two or more lower-case words and a number, separated by hyphens.
-pub(crate) fn has_region_format(name: &str) -> bool {
+pub fn has_region_format(name: &str) -> bool {
     let is_word = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase());
     name.rsplit_once('-').is_some_and(|(words, number)| {
         words.contains('-') && words.split('-').all(is_word) && number.parse::<u32>().is_ok()

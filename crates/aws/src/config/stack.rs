@@ -3,33 +3,33 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, PoisonError};
 
+use lifecycle::diagnostics::commands::{Argument, ProviderFlags};
 use value::{Map, Urn};
 
 use super::consent::Consents;
 use super::protection::{self, Protection};
 use super::{ConfigError, IgnoredRules, inherit, parse, region, unlisted_items};
-use crate::diagnostics::commands::{Argument, ProviderFlags};
 
 /// In a provider's stored inputs, the region that it had before a move. A final `?` marks a guess.
-pub(crate) const FORMER_REGION: &str = "__formerRegion";
+pub const FORMER_REGION: &str = "__formerRegion";
 
 #[derive(Debug, Clone, Default, PartialEq)]
-pub(crate) struct StackSettings {
-    pub(crate) is_region_secret: bool,
+pub struct StackSettings {
+    pub is_region_secret: bool,
     is_profile_secret: bool,
-    pub(crate) ignored_rules: IgnoredRules,
-    pub(crate) protects_data: Option<bool>,
+    pub ignored_rules: IgnoredRules,
+    pub protects_data: Option<bool>,
     allowed_losses: Vec<String>,
-    pub(crate) consents: Consents,
+    pub consents: Consents,
     /// Whether each item stays.
-    pub(crate) unlisted_items: BTreeMap<String, bool>,
+    pub unlisted_items: BTreeMap<String, bool>,
 }
 
 impl StackSettings {
     /// Reads the arguments of Configure; see [`super::read`]. `stack_json` is [`inherit::VARIABLE`].
     ///
     /// The stack's config is newer than a provider's inputs, which a destroy takes from the state.
-    pub(crate) fn read(
+    pub fn read(
         args: &Map,
         variables: &BTreeMap<String, String>,
         urn: Option<&Urn>,
@@ -56,13 +56,13 @@ impl StackSettings {
     }
 
     /// The value of `protectData`, and whether `allowDataLoss` makes exceptions.
-    pub(crate) fn protection(&self) -> (Option<bool>, bool) {
+    pub fn protection(&self) -> (Option<bool>, bool) {
         (self.protects_data, !self.allowed_losses.is_empty())
     }
 
     /// The flags of the commands for the provider `urn`, without its secrets. An engine that sends no URN gets those of
     /// a default provider.
-    pub(crate) fn flags(&self, urn: Option<&Urn>, region: &str, profile: Option<&str>) -> ProviderFlags {
+    pub fn flags(&self, urn: Option<&Urn>, region: &str, profile: Option<&str>) -> ProviderFlags {
         ProviderFlags::new(
             urn.is_some_and(|urn| inherit::default_provider_package(urn).is_none()),
             if self.is_region_secret { Argument::Placeholder("REGION") } else { Argument::Known(region) },
@@ -72,26 +72,26 @@ impl StackSettings {
     }
 
     /// Whether `allowDataLoss` lists this resource.
-    pub(crate) fn exempts(&self, urn: &Urn) -> bool {
+    pub fn exempts(&self, urn: &Urn) -> bool {
         self.allowed_losses.iter().any(|name| name == urn.name() || name == urn.as_str())
     }
 }
 
 /// A region in which a resource may exist whose state shows none.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct FormerRegion {
-    pub(crate) name: String,
+pub struct FormerRegion {
+    pub name: String,
     /// Whether this provider's own inputs record it. Otherwise a resource there counts only with a generated id.
-    pub(crate) is_trusted: bool,
+    pub is_trusted: bool,
 }
 
 /// The former regions that DiffConfig and Configure have shown in one run.
 #[derive(Default)]
-pub(crate) struct FormerRegions(Mutex<BTreeSet<FormerRegion>>);
+pub struct FormerRegions(Mutex<BTreeSet<FormerRegion>>);
 
 impl FormerRegions {
     /// Adds the regions in a provider's inputs: its own ones, or the old side of a DiffConfig.
-    pub(crate) fn add(&self, inputs: &Map, are_own: bool) {
+    pub fn add(&self, inputs: &Map, are_own: bool) {
         let stored = inputs.get(FORMER_REGION).and_then(|region| region.unsecret().as_str());
         let stored = stored.map(|text| (text.trim_end_matches('?').to_owned(), are_own && !text.ends_with('?')));
         let configured = region::configured(inputs).ok().flatten().filter(|_| !are_own).map(|name| (name, false));
@@ -99,7 +99,7 @@ impl FormerRegions {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).extend(regions);
     }
 
-    pub(crate) fn other_than(&self, current: &str) -> Vec<FormerRegion> {
+    pub fn other_than(&self, current: &str) -> Vec<FormerRegion> {
         let regions = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         regions.iter().filter(|former| !region::is_same(&former.name, current)).cloned().collect()
     }

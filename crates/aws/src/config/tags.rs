@@ -1,9 +1,10 @@
 //! Parses `defaultTags` and `ignoreTags`.
 
+use lifecycle::model::tags::{DefaultTags, TagRules, is_managed};
 use value::{Map, Value};
 
-use super::{ConfigError, keys, parse::Reader};
-use crate::model::tags::{DefaultTags, TagRules, is_managed};
+use super::parse::Reader;
+use super::{ConfigError, keys};
 
 /// Reads `{"tags": {key: value}}` or a bare `{key: value}`. A `tags` entry that is not an object is itself a tag.
 pub(super) fn defaults(reader: &Reader<'_>) -> Result<DefaultTags, ConfigError> {

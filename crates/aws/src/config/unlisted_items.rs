@@ -8,7 +8,7 @@ use super::ConfigError;
 use super::parse::Reader;
 
 /// The name of the setting.
-pub(crate) const UNLISTED_ITEMS: &str = "unlistedItems";
+pub const UNLISTED_ITEMS: &str = "unlistedItems";
 
 /// Whether each item stays.
 pub(super) fn read(values: &Map) -> Result<BTreeMap<String, bool>, ConfigError> {

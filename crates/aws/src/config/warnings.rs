@@ -1,10 +1,10 @@
 //! Warnings about provider settings that are suspicious but not errors.
 
+use lifecycle::diagnostics::suggest;
 use value::Map;
 
 use super::parse::Reader;
 use super::{ConfigError, check, keys, region, service_names, tags};
-use crate::diagnostics::suggest;
 
 /// Returns the warnings that follow from `news` alone. Values of the wrong type are skipped.
 pub fn warnings(news: &Map) -> Vec<String> {

@@ -13,7 +13,7 @@ use aws_smithy_types::byte_stream::ByteStream;
 use cfn::json::depth;
 use value::MAX_DEPTH;
 
-use crate::aws::causes::{causes, root};
+use crate::causes::{causes, root};
 use crate::config;
 
 /// Must leave room for one range of an S3 download (`RANGE_BYTES`). Cloud Control limits models to 256 Ki characters.
@@ -52,7 +52,7 @@ fn endpoint(uri: &str) -> String {
 }
 
 /// Wraps `inner` so that every response is checked before the SDK parses it.
-pub(in crate::aws) fn guarded(inner: SharedHttpClient) -> SharedHttpClient {
+pub(crate) fn guarded(inner: SharedHttpClient) -> SharedHttpClient {
     SharedHttpClient::new(Guarded(inner))
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-pub(crate) mod guard;
+pub mod guard;
 pub(super) mod retry;
 mod system_roots;
 pub(super) mod tls;

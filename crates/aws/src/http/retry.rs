@@ -28,13 +28,13 @@ use aws_smithy_types::config_bag::{ConfigBag, Storable, StoreReplace};
 use aws_smithy_types::retry::{ErrorKind, RetryConfig};
 use tokio::time::Instant;
 
-use crate::aws::causes::causes;
-use crate::aws::identity::expired_token;
-use crate::aws::identity::transient::{is_outage, is_transient};
+use crate::causes::causes;
 use crate::config::Configuration;
+use crate::identity::expired_token;
+use crate::identity::transient::{is_outage, is_transient};
 
 /// Consecutive attempts that may end with a handler's InternalFailure, which is usually deterministic.
-pub(crate) const MAX_HANDLER_CRASHES: u32 = 4;
+pub const MAX_HANDLER_CRASHES: u32 = 4;
 /// How long a client that has never had a response retries a call, unless `maxRetries` is set.
 const FIRST_CONTACT_WINDOW: Duration = Duration::from_secs(5);
 /// The longest pause within that window.
@@ -43,7 +43,7 @@ const TOO_MANY_REQUESTS: u16 = 429;
 
 /// The retry policy of one SDK client. Register it both as interceptor and as retry classifier; clones share their state.
 #[derive(Debug, Clone)]
-pub(crate) struct RetryPolicy {
+pub struct RetryPolicy {
     attempts_configured: bool,
     responded: Arc<AtomicBool>,
     deadline: Option<Instant>,
@@ -63,12 +63,12 @@ impl Storable for Failures {
 }
 
 impl RetryPolicy {
-    pub(crate) fn new(configuration: &Configuration) -> Self {
+    pub fn new(configuration: &Configuration) -> Self {
         Self { attempts_configured: configuration.max_attempts.is_some(), responded: Arc::default(), deadline: None }
     }
 
     /// Makes every failure after `deadline` final.
-    pub(crate) fn until(self, deadline: Instant) -> Self {
+    pub fn until(self, deadline: Instant) -> Self {
         Self { deadline: Some(deadline), ..self }
     }
 

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use rustls::pki_types::alg_id::{ECDSA_P521, ECDSA_SHA512};
 use rustls::{CertificateError, OtherError};
 
-use crate::aws::causes::root;
+use crate::causes::root;
 
 /// The start of rustls's message, by which other modules recognize the failure.
 const INVALID: &str = "invalid peer certificate";

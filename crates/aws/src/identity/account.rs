@@ -6,14 +6,13 @@ use aws_sdk_sts::config::http::HttpResponse;
 use aws_sdk_sts::config::retry::RetryConfig;
 use aws_sdk_sts::config::timeout::TimeoutConfig;
 use aws_sdk_sts::error::ProvideErrorMetadata;
+use lifecycle::cloud::common_codes::Kind;
+use lifecycle::diagnostics::hints::CHECK_NETWORK;
 
-use super::Session;
-use super::codes::Kind;
 use super::diagnosis::MissingCredentials;
-use super::rejection;
-use crate::aws::http::guard::{describe_transport_error, never_connected};
+use super::{Session, rejection};
 use crate::config::ConfigError;
-use crate::diagnostics::hints::CHECK_NETWORK;
+use crate::http::guard::{describe_transport_error, never_connected};
 
 /// The time limit for one response, which excludes fetching credentials and connecting. STS runs no resource handler.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(20);
@@ -65,12 +64,12 @@ impl Session {
     }
 
     /// [`Self::account`] for the check in Configure, which settings can turn off.
-    pub(crate) async fn validate_account(&self) -> Result<&str, IdentityError> {
+    pub async fn validate_account(&self) -> Result<&str, IdentityError> {
         self.account_for(Purpose::Validation).await
     }
 
     /// [`Self::account`] with one short attempt, for a provider that skips the validation.
-    pub(crate) async fn try_account(&self) -> Option<&str> {
+    pub async fn try_account(&self) -> Option<&str> {
         self.account_for(Purpose::Optional).await.ok()
     }
 
@@ -157,9 +156,9 @@ where
 #[cfg(test)]
 mod tests {
     use aws_smithy_types::body::SdkBody;
+    use lifecycle::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
 
     use super::*;
-    use crate::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
 
     #[test]
     fn only_credential_errors_suggest_renewal() {

@@ -3,10 +3,10 @@
 use std::error::Error as StdError;
 
 use aws_credential_types::provider::error::CredentialsError;
+use lifecycle::diagnostics::hints::RENEW_CREDENTIALS;
 
 use super::diagnosis::MissingCredentials;
-use crate::aws::causes::{causes, root};
-use crate::diagnostics::hints::RENEW_CREDENTIALS;
+use crate::causes::{causes, root};
 
 /// The explanation of an error that a credential source caused, or `None` for any other error.
 pub fn explain(error: &(dyn StdError + 'static)) -> Option<MissingCredentials> {

@@ -11,7 +11,7 @@ pub struct MissingCredentials {
 }
 
 impl MissingCredentials {
-    pub(in crate::aws) fn new(what: impl Into<String>, next: impl Into<String>) -> Self {
+    pub(crate) fn new(what: impl Into<String>, next: impl Into<String>) -> Self {
         Self { what: what.into(), next: next.into() }
     }
 

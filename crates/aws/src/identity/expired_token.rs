@@ -12,7 +12,7 @@ use aws_smithy_types::config_bag::{ConfigBag, Storable, StoreReplace};
 use serde_json::Value as Json;
 
 use super::cache::SignedWith;
-use crate::aws::cloud_control::sdk::code_name;
+use crate::cloud_control::sdk::code_name;
 
 /// Marks the response after which a call is repeated, and that call's configuration.
 #[derive(Debug, Clone, Copy)]
@@ -22,11 +22,11 @@ impl Storable for Repeated {
     type Storer = StoreReplace<Self>;
 }
 
-pub(in crate::aws) fn before_attempt(config: &mut ConfigBag) {
+pub(crate) fn before_attempt(config: &mut ConfigBag) {
     config.interceptor_state().store_put(SignedWith::default());
 }
 
-pub(in crate::aws) fn after_attempt(response: &mut HttpResponse, config: &mut ConfigBag) {
+pub(crate) fn after_attempt(response: &mut HttpResponse, config: &mut ConfigBag) {
     if config.load::<Repeated>().is_none()
         && is_expired_token(response)
         && config.load::<SignedWith>().is_some_and(SignedWith::drop_from_cache)
@@ -36,7 +36,7 @@ pub(in crate::aws) fn after_attempt(response: &mut HttpResponse, config: &mut Co
     }
 }
 
-pub(in crate::aws) fn is_repeated(response: &HttpResponse) -> bool {
+pub(crate) fn is_repeated(response: &HttpResponse) -> bool {
     response.extension::<Repeated>().is_some()
 }
 

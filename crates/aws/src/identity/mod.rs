@@ -19,31 +19,29 @@ use aws_types::origin::Origin;
 use aws_types::region::Region;
 use tokio::sync::OnceCell;
 
-use crate::aws::cloud_control::notices::Notices;
-use crate::aws::http::tls::Trust;
-use crate::aws::http::transport::Transport;
-use crate::aws::http::{CONNECT_TIMEOUT, guard, retry, user_agent};
-use crate::aws::rate_limit::RateLimiter;
+use crate::cloud_control::notices::Notices;
 use crate::config::{self, Configuration, Environment};
-
+use crate::http::tls::Trust;
+use crate::http::transport::Transport;
+use crate::http::{CONNECT_TIMEOUT, guard, retry, user_agent};
+use crate::rate_limit::RateLimiter;
 use account::Caller;
 pub use account::IdentityError;
 pub use diagnosis::MissingCredentials;
 use local_endpoint::AwsWarning;
 use rejection::{Signer, signs_with_settings};
 pub(super) use resolve::{Proxies, decode};
-pub(crate) use resolve::{Resolver, ServiceUrls};
-pub(crate) use shared_failure::LastFailure;
-pub(crate) use transient::{is_transient, is_transient_status};
+pub use resolve::{Resolver, ServiceUrls};
+pub use shared_failure::LastFailure;
+pub use transient::{is_transient, is_transient_status};
 
 mod account;
 mod cache;
-pub(crate) mod codes;
 pub mod credentials;
 mod diagnosis;
 pub(super) mod expired_token;
 mod local_endpoint;
-pub(crate) mod rejection;
+pub mod rejection;
 mod resolve;
 mod roles;
 mod shared_failure;
@@ -62,10 +60,10 @@ pub struct Session {
     /// The Cloud Control client.
     pub cloud_control: aws_sdk_cloudcontrol::Client,
     /// Observes the responses of `cloud_control`.
-    pub(crate) rate_limiter: RateLimiter,
+    pub rate_limiter: RateLimiter,
     /// The settings and credentials that all service clients share.
-    pub(crate) sdk_config: SdkConfig,
-    pub(crate) urls: ServiceUrls,
+    pub sdk_config: SdkConfig,
+    pub urls: ServiceUrls,
     sts: aws_sdk_sts::Client,
     caller: OnceCell<Caller>,
     aws_warning: Option<Arc<AwsWarning>>,
@@ -120,14 +118,14 @@ impl Session {
     }
 
     /// Sets the receiver of the warnings about requests, also for the sessions of other regions.
-    pub(crate) fn send_warnings_to(&self, notices: Arc<dyn Notices>) {
+    pub fn send_warnings_to(&self, notices: Arc<dyn Notices>) {
         if let Some(warning) = &self.aws_warning {
             warning.send_to(notices);
         }
     }
 
     /// A session for another region, with the same credentials and their cache.
-    pub(crate) fn in_region(&self, region: &str, configuration: &Configuration) -> Self {
+    pub fn in_region(&self, region: &str, configuration: &Configuration) -> Self {
         let shared = self.sdk_config.to_builder().region(Region::new(region.to_owned())).build();
         Self {
             caller: OnceCell::new_with(self.caller.get().cloned()),
@@ -179,7 +177,7 @@ fn retry_config(configuration: &Configuration) -> RetryConfig {
 
 /// Without `maxRetryRateTokens` retries are limited by attempts only: a bucket would make parallel operations fail each
 /// other when AWS throttles all of them.
-pub(crate) fn token_bucket(configuration: &Configuration) -> TokenBucket {
+pub fn token_bucket(configuration: &Configuration) -> TokenBucket {
     match configuration.retry_rate_tokens {
         Some(tokens) => TokenBucket::builder()
             .capacity(usize::try_from(tokens).unwrap_or(usize::MAX))
@@ -201,7 +199,7 @@ fn cloud_control_client(
         .interceptor(signer(shared, signs_with_settings(configuration)))
         .interceptor(rate_limiter)
         .interceptor(retries.clone())
-        .interceptor(crate::aws::cloud_control::sdk::RetryReporter)
+        .interceptor(crate::cloud_control::sdk::RetryReporter)
         .retry_classifier(retries)
         .retry_partition(
             RetryPartition::custom("aws-native-cloudcontrol").token_bucket(token_bucket(configuration)).build(),

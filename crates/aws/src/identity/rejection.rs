@@ -6,11 +6,11 @@ use aws_smithy_runtime_api::client::interceptors::context::BeforeDeserialization
 use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
 use aws_smithy_runtime_api::client::runtime_components::RuntimeComponents;
 use aws_smithy_types::config_bag::ConfigBag;
+use lifecycle::cloud::common_codes::Kind;
+use lifecycle::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
 
-use super::codes::Kind;
-use crate::aws::partition::Partition;
 use crate::config::{Configuration, Credentials, region};
-use crate::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
+use crate::partition::Partition;
 
 /// The commercial regions that every account has. Those launched since March 2019 must be enabled, so the list is closed.
 const DEFAULT_REGIONS: [&str; 17] = [
@@ -35,14 +35,14 @@ const DEFAULT_REGIONS: [&str; 17] = [
 
 /// The facts about a request that explain a rejection. As an interceptor, it attaches them to error responses.
 #[derive(Debug, Clone)]
-pub(crate) struct Signer {
-    pub(crate) region: String,
+pub struct Signer {
+    pub region: String,
     /// Whether the keys are the settings `accessKey`, `secretKey` and `token`.
-    pub(crate) keys_are_settings: bool,
+    pub keys_are_settings: bool,
 }
 
 /// Whether configured keys sign the requests for resources, instead of only assuming a role.
-pub(crate) fn signs_with_settings(configuration: &Configuration) -> bool {
+pub fn signs_with_settings(configuration: &Configuration) -> bool {
     matches!(configuration.credentials, Credentials::Static { .. }) && configuration.assume_roles.is_empty()
 }
 
@@ -66,7 +66,7 @@ impl Intercept for Signer {
 }
 
 /// The next step for a response whose `code` is of the kind `Credentials` or `Signature`.
-pub(crate) fn next_step(code: &str, response: Option<&HttpResponse>) -> String {
+pub fn next_step(code: &str, response: Option<&HttpResponse>) -> String {
     match response.and_then(|response| response.extension::<Signer>()) {
         Some(signer) => signer.next_step(code),
         None if Kind::of(code) == Kind::Signature => CHECK_SIGNATURE.to_owned(),

@@ -2,23 +2,24 @@
 
 use std::time::{Duration, SystemTime};
 
-use aws_credential_types::provider::{self, error::CredentialsError};
+use aws_credential_types::provider;
+use aws_credential_types::provider::error::CredentialsError;
 use aws_sdk_sts::config::http::HttpResponse;
 use aws_sdk_sts::error::{ProvideErrorMetadata, SdkError};
 use aws_sdk_sts::types::{PolicyDescriptorType, Tag};
+use lifecycle::cloud::common_codes::Kind;
+use lifecycle::diagnostics::commands::aws_for_profile;
+use lifecycle::diagnostics::hints::CHECK_NETWORK;
+use lifecycle::diagnostics::redact::Secrets;
 use uuid::Uuid;
 use value::{Map, Value};
 
 use super::account::{TRY_AGAIN, USE_ANOTHER_REGION};
-use super::codes::Kind;
 use super::diagnosis::MissingCredentials;
 use super::rejection::{self, with_stored_settings};
 use super::transient::{failure, is_transient, is_transient_call};
-use crate::aws::http::guard::describe_transport_error;
 use crate::config::{AssumeRole, NOT_SENDABLE, Secret, WebIdentity, WebToken, sendable};
-use crate::diagnostics::commands::aws_for_profile;
-use crate::diagnostics::hints::CHECK_NETWORK;
-use crate::diagnostics::redact::Secrets;
+use crate::http::guard::describe_transport_error;
 
 /// STS also reports InvalidIdentityToken when it fails to fetch the issuer's keys, so that error is retried.
 const INVALID_TOKEN_DELAYS: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(2)];

@@ -6,11 +6,11 @@ use aws_credential_types::provider::error::CredentialsError;
 use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
 use aws_smithy_runtime_api::client::result::{ConnectorError, SdkError};
 use aws_smithy_types::error::metadata::ProvideErrorMetadata;
+use lifecycle::cloud::common_codes::Kind;
 
 use super::MissingCredentials;
-use super::codes::Kind;
-use crate::aws::causes::causes;
-use crate::aws::http::guard::RejectedResponse;
+use crate::causes::causes;
+use crate::http::guard::RejectedResponse;
 
 /// Marks the failure of a credential source as transient.
 #[derive(Debug, thiserror::Error)]
@@ -18,7 +18,7 @@ use crate::aws::http::guard::RejectedResponse;
 struct Transient(#[source] MissingCredentials);
 
 /// Whether `error` was caused by a failure that a credential source marked as transient.
-pub(crate) fn is_transient(error: &(dyn Error + 'static)) -> bool {
+pub fn is_transient(error: &(dyn Error + 'static)) -> bool {
     causes(error).any(|cause| cause.is::<Transient>())
 }
 
@@ -32,7 +32,7 @@ pub(super) fn failure(diagnosis: MissingCredentials, transient: bool) -> Credent
 }
 
 /// Whether a request failed in the network or at a gateway.
-pub(in crate::aws) fn is_outage(error: &(dyn Error + 'static)) -> bool {
+pub(crate) fn is_outage(error: &(dyn Error + 'static)) -> bool {
     causes(error).any(|cause| {
         cause.downcast_ref::<ConnectorError>().is_some_and(|error| error.is_io() || error.is_timeout())
             || matches!(cause.downcast_ref(), Some(RejectedResponse::Html { status }) if is_transient_status(*status))
@@ -48,6 +48,6 @@ pub(super) fn is_transient_call<E: ProvideErrorMetadata + Error + 'static>(error
 }
 
 /// Whether an HTTP status reports throttling or a server error.
-pub(crate) fn is_transient_status(status: u16) -> bool {
+pub fn is_transient_status(status: u16) -> bool {
     status == 429 || status >= 500
 }

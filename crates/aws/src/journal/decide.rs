@@ -2,9 +2,9 @@
 
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
+use lifecycle::diagnostics::commands::ProviderFlags;
 
 use super::Entry;
-use crate::diagnostics::commands::ProviderFlags;
 
 /// The way to start a create.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -89,12 +89,7 @@ pub fn other_provider_warning(entry: &Entry) -> String {
 }
 
 /// Returns the warning for an interrupted create that cannot be resumed. `exists` is whether a read found it.
-pub(crate) fn unresumable_warning(
-    provider: &ProviderFlags,
-    entry: &Entry,
-    identifier: Option<&str>,
-    exists: bool,
-) -> String {
+pub fn unresumable_warning(provider: &ProviderFlags, entry: &Entry, identifier: Option<&str>, exists: bool) -> String {
     let request = request(entry);
     let summary = format!(
         "an earlier create of this resource with different inputs was interrupted at {}: {request}",
@@ -128,7 +123,7 @@ pub(super) fn time(seconds: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::aws::journal::entry::LIFETIME;
+    use crate::journal::entry::LIFETIME;
 
     const URN: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::q";
 

@@ -39,7 +39,7 @@ pub struct Entry {
     pub provider: Option<String>,
     /// The outline of the inputs: their paths, and which of them were secret.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) sent: Option<serde_json::Value>,
+    pub sent: Option<serde_json::Value>,
 }
 
 impl Entry {

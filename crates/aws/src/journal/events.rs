@@ -11,7 +11,7 @@ const EVENT: &str = "CustomResourceEvent";
 
 impl Journal {
     /// Persists an event before it is sent. `response` is where the function uploads its response.
-    pub(crate) fn begin_event(&self, urn: &str, request_id: &str, response: &str) {
+    pub fn begin_event(&self, urn: &str, request_id: &str, response: &str) {
         let mut entry = Entry::new(&key(urn, request_id), EVENT, request_id, "", self.now());
         // An event has no request token, so that field holds the location of the response.
         entry.request_token = Some(response.to_owned());
@@ -19,12 +19,12 @@ impl Journal {
     }
 
     /// Persists the physical id of a response, which is deleted from the bucket next.
-    pub(crate) fn note_response(&self, urn: &str, request_id: &str, physical_id: &str) {
+    pub fn note_response(&self, urn: &str, request_id: &str, physical_id: &str) {
         self.note(&key(urn, request_id), None, Some(physical_id));
     }
 
     /// Removes an event whose outcome is being returned to the engine.
-    pub(crate) fn end_event(&self, urn: &str, request_id: &str) {
+    pub fn end_event(&self, urn: &str, request_id: &str) {
         self.end(&key(urn, request_id), Outcome::Nothing);
     }
 

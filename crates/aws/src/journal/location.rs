@@ -41,7 +41,7 @@ impl Place {
 
     /// The place that the stack's next run has too. SST creates a backend for each run, so there the provider's ID alone
     /// separates stacks. Elsewhere that is not enough, because a copy of a state has the same ID.
-    pub(crate) fn lasting(&self, variable: &dyn Fn(&str) -> Option<String>) -> Self {
+    pub fn lasting(&self, variable: &dyn Fn(&str) -> Option<String>) -> Self {
         let is_sst = variable("SST_SERVER").is_some_and(|url| !url.is_empty());
         let has_id = self.provider.as_ref().is_some_and(|id| !id.is_empty());
         if is_sst && has_id { Self { backend: String::new(), ..self.clone() } } else { self.clone() }

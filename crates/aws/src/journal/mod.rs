@@ -22,8 +22,7 @@ use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use crate::process::clock::Clock;
-
+use crate::clock::Clock;
 use cache::{Cache, Tracked, stack};
 pub use entry::Entry;
 use entry::Line;
@@ -31,17 +30,16 @@ use files::Files;
 pub use location::Place;
 
 mod cache;
-pub(crate) mod claims;
+pub mod claims;
 pub mod decide;
 pub mod entry;
 mod events;
 mod files;
 pub mod location;
 mod lock;
-pub mod names;
 mod unconfirmed;
-pub(crate) mod uploads;
-pub(crate) mod warned;
+pub mod uploads;
+pub mod warned;
 
 /// The result of a create, for its journal entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -68,7 +66,7 @@ pub struct Journal {
 /// A disabled journal.
 impl Default for Journal {
     fn default() -> Self {
-        Self { cache: None, clock: crate::process::clock::now }
+        Self { cache: None, clock: crate::clock::now }
     }
 }
 
@@ -201,7 +199,7 @@ impl Journal {
     ///
     /// After a delete-before-replace, the engine keeps the deleted resource's state until the create has returned. That
     /// state can have the same identifier, but it is older than the entry and proves nothing.
-    pub(crate) fn settle_unless_older(&self, urn: &str, identifier: &str, created_at: Option<f64>) {
+    pub fn settle_unless_older(&self, urn: &str, identifier: &str, created_at: Option<f64>) {
         let began = self.unfinished(urn).map(|entry| Duration::from_secs(entry.began).as_secs_f64() * 1000.0);
         match created_at.zip(began) {
             Some((created_at, began)) if created_at < began => self.infer_stack(urn),
@@ -210,17 +208,17 @@ impl Journal {
     }
 
     /// The identifiers of the creates of `urn` that an earlier run answered and that no call has confirmed.
-    pub(crate) fn answered_earlier(&self, urn: &str) -> Vec<String> {
+    pub fn answered_earlier(&self, urn: &str) -> Vec<String> {
         self.cache().map(|cache| cache.answered.earlier(urn)).unwrap_or_default()
     }
 
     /// The creates of earlier runs that [`Self::finish`] would report.
-    pub(crate) fn unrecorded(&self) -> Vec<Entry> {
+    pub fn unrecorded(&self) -> Vec<Entry> {
         self.cache().map(|cache| cache.answered.unrecorded()).unwrap_or_default()
     }
 
     /// Removes the answered creates of a resource that the engine is known to have, or that no longer exists.
-    pub(crate) fn confirm(&self, urn: &str, identifier: &str) {
+    pub fn confirm(&self, urn: &str, identifier: &str) {
         if let Some(mut cache) = self.cache() {
             self.remove_answered(&mut cache, urn, identifier);
         }
@@ -234,7 +232,7 @@ impl Journal {
     }
 
     /// Ends the run. Returns warnings about resources that the state may lack, each once.
-    pub(crate) fn finish(&self) -> Vec<String> {
+    pub fn finish(&self) -> Vec<String> {
         let Some(mut cache) = self.cache() else { return Vec::new() };
         let was_finished = std::mem::replace(&mut cache.finished, true);
         let unrecorded = cache.answered.take_unrecorded();

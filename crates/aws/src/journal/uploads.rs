@@ -15,7 +15,7 @@ use super::{Place, files};
 
 /// The upload records of one configured provider.
 #[derive(Debug, Default)]
-pub(crate) struct Uploads {
+pub struct Uploads {
     /// `None` if the journal is disabled.
     folder: Option<PathBuf>,
     place: Place,
@@ -26,7 +26,7 @@ pub(crate) struct Uploads {
 /// The object and the multipart upload that an interrupted upload may leave behind.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Entry {
+pub struct Entry {
     pub bucket: String,
     pub key: String,
     /// The write ID in the metadata of the finished object.
@@ -38,13 +38,13 @@ pub(crate) struct Entry {
 
 /// An entry whose file this process has locked. Dropping it leaves the file to the next run.
 #[derive(Debug)]
-pub(crate) struct Record {
+pub struct Record {
     pub entry: Entry,
     file: Option<(PathBuf, File)>,
 }
 
 impl Uploads {
-    pub(crate) fn new(journal: Option<&Path>, place: &Place) -> Self {
+    pub fn new(journal: Option<&Path>, place: &Place) -> Self {
         Self {
             folder: journal.map(|journal| journal.join("uploads")),
             place: place.clone(),
@@ -53,19 +53,19 @@ impl Uploads {
     }
 
     /// Whether [`Self::owner`] is unique. Old engines do not send the ID of the provider resource.
-    pub(crate) fn identifies_stack(&self) -> bool {
+    pub fn identifies_stack(&self) -> bool {
         self.place.provider.is_some()
     }
 
     /// Returns a hash that identifies a resource, also among stacks that have the same name.
-    pub(crate) fn owner(&self, urn: &str) -> String {
+    pub fn owner(&self, urn: &str) -> String {
         hash(&[urn, &self.place.provider.clone().unwrap_or_else(|| self.place.key())])
     }
 
     /// Records that a resource's state lists a write whose object has another owner mark, as after a rename.
     ///
     /// `--replace` shows the provider no state before its Create, so that call can learn it only from an earlier one.
-    pub(crate) fn record_owned_write(&self, write: &[&str]) {
+    pub fn record_owned_write(&self, write: &[&str]) {
         let name = hash(write);
         if let Some(folder) = self.owned_writes_folder().filter(|folder| files::create_folder(folder).is_ok()) {
             let _ = files::create(&folder.join(&name));
@@ -73,14 +73,14 @@ impl Uploads {
         self.owned_writes.lock().unwrap_or_else(PoisonError::into_inner).insert(name);
     }
 
-    pub(crate) fn is_owned_write(&self, write: &[&str]) -> bool {
+    pub fn is_owned_write(&self, write: &[&str]) -> bool {
         let name = hash(write);
         self.owned_writes.lock().unwrap_or_else(PoisonError::into_inner).contains(&name)
             || self.owned_writes_folder().is_some_and(|folder| folder.join(name).exists())
     }
 
     /// Undoes [`Self::record_owned_write`] once the write is overwritten or deleted.
-    pub(crate) fn forget(&self, write: &[&str]) {
+    pub fn forget(&self, write: &[&str]) {
         let _ = self.owned_writes_folder().map(|folder| fs::remove_file(folder.join(hash(write))));
     }
 
@@ -89,7 +89,7 @@ impl Uploads {
     }
 
     /// Persists an entry before the first request of its upload.
-    pub(crate) fn begin(&self, urn: &str, entry: Entry) -> Record {
+    pub fn begin(&self, urn: &str, entry: Entry) -> Record {
         let path = self.folder.as_ref().map(|folder| folder.join(format!("{}-{}", self.prefix(urn), entry.write)));
         let file = path.and_then(|path| create_locked(&path).ok().map(|file| (path, file)));
         let mut record = Record { entry, file };
@@ -98,7 +98,7 @@ impl Uploads {
     }
 
     /// Takes over the records that exited processes left for a resource.
-    pub(crate) fn abandoned(&self, urn: &str) -> Vec<Record> {
+    pub fn abandoned(&self, urn: &str) -> Vec<Record> {
         let Some(Ok(folder)) = self.folder.as_ref().map(fs::read_dir) else { return Vec::new() };
         let prefix = self.prefix(urn);
         let files = folder.flatten().filter(|file| file.file_name().to_string_lossy().starts_with(&prefix));
@@ -111,13 +111,13 @@ impl Uploads {
 }
 
 impl Record {
-    pub(crate) fn save(&mut self) {
+    pub fn save(&mut self) {
         if let (Some((_, file)), Ok(line)) = (&mut self.file, serde_json::to_string(&self.entry)) {
             let _ = file.write_all((line + "\n").as_bytes());
         }
     }
 
-    pub(crate) fn remove(self) {
+    pub fn remove(self) {
         let Some((path, file)) = self.file else { return };
         // A disposable entry that survived a power failure would make the next run delete an object that is in use.
         if self.entry.is_disposable {

@@ -13,12 +13,12 @@ const FILE: &str = "warned-engine";
 const SDK_FILE: &str = "warned-sdk";
 
 /// Records the engine with this address in the journal's folder. Returns whether it is new, or cannot be recorded.
-pub(crate) fn is_first(folder: &Path, engine: &str) -> bool {
+pub fn is_first(folder: &Path, engine: &str) -> bool {
     record(folder, FILE, engine).unwrap_or(true)
 }
 
 /// Like [`is_first`], for the warning about an old SDK, which only some processes of a run may have.
-pub(crate) fn is_first_with_old_sdk(folder: &Path, engine: &str) -> bool {
+pub fn is_first_with_old_sdk(folder: &Path, engine: &str) -> bool {
     record(folder, SDK_FILE, engine).unwrap_or(true)
 }
 

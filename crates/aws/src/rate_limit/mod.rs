@@ -23,17 +23,17 @@ use pacer::Pacer;
 mod pacer;
 #[cfg(test)]
 mod tests;
-pub(crate) mod throttled_time;
+pub mod throttled_time;
 
-pub(crate) const READ: &str = "GetResource";
-pub(crate) const LIST: &str = "ListResources";
-pub(crate) const POLL: &str = "GetResourceRequestStatus";
+pub const READ: &str = "GetResource";
+pub const LIST: &str = "ListResources";
+pub const POLL: &str = "GetResourceRequestStatus";
 /// The API calls that are limited. Each has its own rate, so that throttled polls do not delay new operations.
 const CALLS: [&str; 6] = [READ, LIST, POLL, "CreateResource", "UpdateResource", "DeleteResource"];
 
 /// The limiter of one client. Register it as an interceptor to let it see responses; clones share their state.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct RateLimiter(Arc<[Limit; CALLS.len()]>);
+pub struct RateLimiter(Arc<[Limit; CALLS.len()]>);
 
 #[derive(Debug)]
 struct Limit {
@@ -52,7 +52,7 @@ impl Storable for ThrottledAt {
 
 impl RateLimiter {
     /// Waits until the API call `call` may be sent.
-    pub(crate) async fn acquire(&self, call: &str) {
+    pub async fn acquire(&self, call: &str) {
         let Some(limit) = self.limit(call) else {
             return;
         };

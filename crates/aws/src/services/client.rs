@@ -27,18 +27,18 @@ use super::clock::AwsClock;
 use super::endpoint::query_string;
 use super::error::{self, S3Failures, ServiceError};
 use super::objects::RANGE_BYTES;
-use crate::aws::http::retry::RetryPolicy;
-use crate::aws::http::user_agent::UserAgent;
-use crate::aws::identity::rejection::{Signer, signs_with_settings};
-use crate::aws::identity::{self, LastFailure, ServiceUrls, Session};
-use crate::aws::service_table::{Service, Variant};
 use crate::config::Configuration;
+use crate::http::retry::RetryPolicy;
+use crate::http::user_agent::UserAgent;
+use crate::identity::rejection::{Signer, signs_with_settings};
+use crate::identity::{self, LastFailure, ServiceUrls, Session};
+use crate::service_table::{Service, Variant};
 
 /// The slowest transfer, in bytes per second, that does not time out.
 const MIN_TRANSFER_RATE: u64 = 16 * 1024;
 
 /// The client for every service but Cloud Control and STS. Nothing is set up before a call.
-pub(crate) struct Services {
+pub struct Services {
     pub(super) sdk_config: SdkConfig,
     pub(super) region: String,
     pub(super) clock: AwsClock,
@@ -94,7 +94,7 @@ impl std::fmt::Debug for Response {
 }
 
 impl Services {
-    pub(crate) fn new(session: &Session, configuration: &Configuration) -> Self {
+    pub fn new(session: &Session, configuration: &Configuration) -> Self {
         let token_bucket = identity::token_bucket(configuration);
         Self {
             sdk_config: session.sdk_config.clone(),
@@ -152,7 +152,7 @@ impl Services {
 
     /// Whether Cloud Control has a custom endpoint, such as an emulator, but a call to this service would reach AWS. A
     /// resource of the same name there is another one.
-    pub(crate) fn bypasses_custom_endpoint(&self, service: &str) -> bool {
+    pub fn bypasses_custom_endpoint(&self, service: &str) -> bool {
         self.urls.get("cloudcontrol").is_some() && self.urls.get(service).is_none()
     }
 
@@ -176,7 +176,7 @@ impl Services {
             .retry_classifier(S3Failures { action })
             .retry_classifier(self.retry_policy.clone())
             .interceptor(self.retry_policy.clone())
-            .interceptor(crate::aws::cloud_control::sdk::RetryReporter)
+            .interceptor(crate::cloud_control::sdk::RetryReporter)
             .time_source(self.clock.clone())
             .interceptor(self.clock.clone())
             .retry_classifier(self.clock.clone())
@@ -201,7 +201,7 @@ impl Services {
             service,
             status: error.raw_response().map(|response| response.status().as_u16()),
             next_step: error.raw_response().and_then(|response| error::region_advice(response, &region, &self.region)),
-            request: Box::new(crate::aws::cloud_control::sdk::request_error(action, error)),
+            request: Box::new(crate::cloud_control::sdk::request_error(action, error)),
         })
     }
 

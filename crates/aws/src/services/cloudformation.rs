@@ -2,14 +2,14 @@
 
 use std::collections::HashSet;
 
+use lifecycle::model::requests::Failure;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use super::{ServiceError, Services};
-use crate::aws::identity::Session;
-use crate::aws::service_table::Service;
 use crate::config::Configuration;
-use crate::model::requests::Failure;
+use crate::identity::Session;
+use crate::service_table::Service;
 
 const VERSION: (&str, &str) = ("Version", "2010-05-15");
 
@@ -50,7 +50,7 @@ struct TypeDescription {
 
 impl Services {
     /// Searches all pages of exports for a name. Nothing is cached, because the running program may add exports.
-    pub(crate) async fn find_export(&self, name: &str) -> Result<Option<String>, ServiceError> {
+    pub async fn find_export(&self, name: &str) -> Result<Option<String>, ServiceError> {
         const ACTION: &str = "ListExports";
         let mut token = String::new();
         let mut seen_tokens = HashSet::new();
@@ -68,7 +68,7 @@ impl Services {
     }
 
     /// Returns the JSON schema of a resource type in the account's registry.
-    pub(crate) async fn describe_type(&self, type_name: &str) -> Result<String, ServiceError> {
+    pub async fn describe_type(&self, type_name: &str) -> Result<String, ServiceError> {
         let request = self.request(Service::CloudFormation, "DescribeType", &self.region);
         let parameters = [VERSION, ("Type", "RESOURCE"), ("TypeName", type_name)];
         Ok(self.query::<Response<TypeDescription>>(request, &parameters).await?.result.schema)

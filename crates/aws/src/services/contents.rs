@@ -1,6 +1,7 @@
 //! Lists and deletes everything in a bucket. Each request names the account that must own the bucket.
 
 use aws_smithy_types::retry::RetryConfig;
+use lifecycle::cloud::CloudErrorKind;
 use percent_encoding::percent_decode_str;
 use serde::Deserialize;
 
@@ -8,8 +9,8 @@ use super::client::Request;
 use super::endpoint::escape;
 use super::objects::{CHECKSUM, checksum, ignore_missing};
 use super::{ObjectLocation, ServiceError, Services};
-use crate::aws::cloud_control::{CloudErrorKind, retry};
-use crate::aws::service_table::Service;
+use crate::cloud_control::retry;
+use crate::service_table::Service;
 
 const DELETE_OBJECTS: &str = "DeleteObjects";
 /// The failures of a single key that are retried.
@@ -17,14 +18,14 @@ const TEMPORARY_CODES: [&str; 4] = ["InternalError", "OperationAborted", "Servic
 
 /// A bucket, and the account that must own it.
 #[derive(Clone, Copy)]
-pub(crate) struct OwnedBucket<'a> {
+pub struct OwnedBucket<'a> {
     pub services: &'a Services,
     pub name: &'a str,
     pub owner: &'a str,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Listing {
+pub enum Listing {
     /// Multipart uploads.
     Uploads,
     /// Versions and delete markers. An object without versioning has the version `null`.
@@ -33,7 +34,7 @@ pub(crate) enum Listing {
 
 /// An entry of a listing.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
-pub(crate) struct Item {
+pub struct Item {
     #[serde(rename = "Key")]
     pub key: String,
     #[serde(rename = "VersionId")]
@@ -92,7 +93,7 @@ impl OwnedBucket<'_> {
     /// Returns up to 1,000 entries with keys after `after`, and the key to continue after if there are more.
     ///
     /// The next page skips any further entries of that key. A version cannot mark the place, since it is deleted by then.
-    pub(crate) async fn list(self, listing: Listing, after: &str) -> Result<(Vec<Item>, Option<String>), ServiceError> {
+    pub async fn list(self, listing: Listing, after: &str) -> Result<(Vec<Item>, Option<String>), ServiceError> {
         let (action, query) = match listing {
             Listing::Uploads => ("ListMultipartUploads", "uploads"),
             Listing::Versions => ("ListObjectVersions", "versions"),
@@ -119,7 +120,7 @@ impl OwnedBucket<'_> {
         Ok((items, is_truncated.then_some(next)))
     }
 
-    pub(crate) async fn abort(self, upload: &Item) -> Result<(), ServiceError> {
+    pub async fn abort(self, upload: &Item) -> Result<(), ServiceError> {
         let query = format!("uploadId={}", escape(&upload.id));
         ignore_missing(
             self.services.exchange(self.request("DELETE", "AbortMultipartUpload", &upload.key, &query)).await,
@@ -127,7 +128,7 @@ impl OwnedBucket<'_> {
     }
 
     /// Deletes up to 1,000 versions. It never asks to bypass Object Lock's governance mode.
-    pub(crate) async fn delete(self, versions: Vec<Item>) -> Result<(), ServiceError> {
+    pub async fn delete(self, versions: Vec<Item>) -> Result<(), ServiceError> {
         let retries = self.services.sdk_config.retry_config().cloned().unwrap_or_else(RetryConfig::standard);
         delete_with_retries(versions, &retries, |versions| self.delete_once(versions)).await
     }

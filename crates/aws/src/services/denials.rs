@@ -1,8 +1,9 @@
 //! The next step for a denied call, from the cause that the service's message names.
 
-use crate::aws::cloud_control::message_patterns::contains_any;
-use crate::aws::denial;
-use crate::aws::service_table::Service;
+use lifecycle::cloud::denial;
+use lifecycle::cloud::message_patterns::contains_any;
+
+use crate::service_table::Service;
 
 /// The wording of S3 and of MinIO.
 const OBJECT_LOCK: &[&str] = &["protected by object lock", "worm protected"];

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use super::{ServiceError, Services};
-use crate::aws::service_table::Service;
+use crate::service_table::Service;
 
 const VERSION: (&str, &str) = ("Version", "2016-11-15");
 /// A page can be empty, and the public images of a region fill several hundred.
@@ -15,7 +15,7 @@ const MAX_PAGES: usize = 10_000;
 /// A filter's name, and the values of which one must match.
 type Filter<'a> = (&'a str, Vec<&'a str>);
 
-pub(crate) struct ImageQuery<'a> {
+pub struct ImageQuery<'a> {
     pub owners: Vec<&'a str>,
     pub executable_users: Vec<&'a str>,
     pub filters: Vec<Filter<'a>>,
@@ -24,7 +24,7 @@ pub(crate) struct ImageQuery<'a> {
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct Image {
+pub struct Image {
     pub image_id: String,
     pub name: String,
     pub description: String,
@@ -43,14 +43,14 @@ pub(crate) struct Image {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct Tag {
+pub struct Tag {
     pub key: String,
     pub value: String,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct Vpc {
+pub struct Vpc {
     pub vpc_id: String,
     pub owner_id: String,
     pub cidr_block: String,
@@ -59,7 +59,7 @@ pub(crate) struct Vpc {
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct Subnet {
+pub struct Subnet {
     pub subnet_id: String,
     pub availability_zone: String,
     pub cidr_block: String,
@@ -68,7 +68,7 @@ pub(crate) struct Subnet {
 }
 
 #[derive(Default, Deserialize)]
-pub(crate) struct Set<T> {
+pub struct Set<T> {
     #[serde(default = "Vec::new")]
     pub item: Vec<T>,
 }
@@ -97,21 +97,21 @@ struct Region {
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct RouteTable {
+pub struct RouteTable {
     pub route_table_id: String,
     pub association_set: Set<Association>,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct Association {
+pub struct Association {
     pub route_table_association_id: String,
     pub main: bool,
 }
 
 impl Services {
     /// Returns the zone names in EC2's order. `region` becomes part of the host name, so it must be a DNS label.
-    pub(crate) async fn availability_zones(&self, region: &str) -> Result<Vec<String>, ServiceError> {
+    pub async fn availability_zones(&self, region: &str) -> Result<Vec<String>, ServiceError> {
         let request = self.request(Service::Ec2, "DescribeAvailabilityZones", region);
         let parameters = [VERSION, ("Filter.1.Name", "region-name"), ("Filter.1.Value.1", region)];
         let page: Page<Zone> = self.query(request, &parameters).await?;
@@ -119,18 +119,14 @@ impl Services {
     }
 
     /// Returns the enabled regions. Each is a DNS label, because it becomes part of a host name.
-    pub(crate) async fn regions(&self) -> Result<Vec<String>, ServiceError> {
+    pub async fn regions(&self) -> Result<Vec<String>, ServiceError> {
         let request = self.request(Service::Ec2, "DescribeRegions", &self.region);
         let page: Page<Region> = self.query(request, &[VERSION]).await?;
         Ok(page.items.item.into_iter().map(|it| it.region_name).filter(|it| super::is_host_label(it)).collect())
     }
 
     /// Visits the matching images page by page, because an owner such as `amazon` has tens of thousands.
-    pub(crate) async fn visit_images(
-        &self,
-        query: &ImageQuery<'_>,
-        visit: impl FnMut(Image),
-    ) -> Result<(), ServiceError> {
+    pub async fn visit_images(&self, query: &ImageQuery<'_>, visit: impl FnMut(Image)) -> Result<(), ServiceError> {
         let mut parameters = filter_parameters(&query.filters);
         parameters.extend(numbered("Owner", &query.owners).chain(numbered("ExecutableBy", &query.executable_users)));
         parameters.push(("IncludeDeprecated".to_owned(), if query.includes_deprecated { "true" } else { "false" }));
@@ -138,7 +134,7 @@ impl Services {
     }
 
     /// Returns the region's default VPC and its subnets, if it has one.
-    pub(crate) async fn default_vpc(&self) -> Result<Option<(Vpc, Vec<Subnet>)>, ServiceError> {
+    pub async fn default_vpc(&self) -> Result<Option<(Vpc, Vec<Subnet>)>, ServiceError> {
         let (mut vpcs, mut subnets) = (Vec::<Vpc>::new(), Vec::new());
         let filter = filter_parameters(&[("is-default", vec!["true"])]);
         self.describe("DescribeVpcs", &filter, |vpc| vpcs.push(vpc)).await?;
@@ -148,7 +144,7 @@ impl Services {
         Ok(Some((vpc, subnets)))
     }
 
-    pub(crate) async fn main_route_tables(&self) -> Result<Vec<RouteTable>, ServiceError> {
+    pub async fn main_route_tables(&self) -> Result<Vec<RouteTable>, ServiceError> {
         let filter = filter_parameters(&[("association.main", vec!["true"])]);
         let mut tables = Vec::new();
         self.describe("DescribeRouteTables", &filter, |table| tables.push(table)).await?;

@@ -9,14 +9,14 @@ use serde::de::IgnoredAny;
 use serde_json::json;
 
 use super::{ServiceError, Services};
-use crate::aws::service_table::Service;
+use crate::service_table::Service;
 
 const ECR: (Service, &str) = (Service::Ecr, "AmazonEC2ContainerRegistry_V20150921");
 /// The start of the year 10000, which RFC 3339 cannot express.
 const MAX_UNIX_SECONDS: f64 = 253_402_300_800.0;
 
 /// Temporary credentials for a registry. They have no `Debug`.
-pub(crate) struct RegistryLogin {
+pub struct RegistryLogin {
     pub token: String,
     pub user_name: String,
     pub password: String,
@@ -55,7 +55,7 @@ impl Authorization {
 }
 
 impl Services {
-    pub(crate) async fn registry_login(&self, registry: Option<&str>) -> Result<RegistryLogin, ServiceError> {
+    pub async fn registry_login(&self, registry: Option<&str>) -> Result<RegistryLogin, ServiceError> {
         const ACTION: &str = "GetAuthorizationToken";
         let request = registry.map_or_else(|| json!({}), |registry| json!({"registryIds": [registry]}));
         let response: TokenResponse = self.json(ECR, ACTION, &request).await?;
@@ -64,7 +64,7 @@ impl Services {
     }
 
     /// Deletes a repository and its images, as CloudFormation does for `EmptyOnDelete`. A missing one is a success.
-    pub(crate) async fn force_delete_repository(&self, registry: &str, name: &str) -> Result<(), ServiceError> {
+    pub async fn force_delete_repository(&self, registry: &str, name: &str) -> Result<(), ServiceError> {
         let request = json!({"registryId": registry, "repositoryName": name, "force": true});
         match self.json::<IgnoredAny>(ECR, "DeleteRepository", &request).await {
             Err(error) if error.code() != Some("RepositoryNotFoundException") => Err(error),

@@ -19,14 +19,14 @@ pub(super) fn bucket_url(service_url: &str, bucket: &str, path_style: bool) -> S
 }
 
 /// Checks that a string is a single lowercase DNS label. A trailing hyphen passes.
-pub(crate) fn is_host_label(label: &str) -> bool {
+pub fn is_host_label(label: &str) -> bool {
     (1..=63).contains(&label.len())
         && !label.starts_with('-')
         && label.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
 }
 
 /// Percent-encodes a path segment or a query value.
-pub(crate) fn escape(segment: &str) -> String {
+pub fn escape(segment: &str) -> String {
     utf8_percent_encode(segment, RESERVED).to_string()
 }
 

@@ -4,22 +4,22 @@ use aws_smithy_runtime_api::client::interceptors::context::InterceptorContext;
 use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
 use aws_smithy_runtime_api::client::retries::classifiers::{ClassifyRetry, RetryAction};
 use aws_smithy_types::error::ErrorMetadata;
+use lifecycle::cloud::{CloudError, CloudErrorKind, status};
+use lifecycle::diagnostics::hints::CHECK_NETWORK;
+use lifecycle::diagnostics::manual::{Advice, Topic};
+use lifecycle::model::requests::{Code, Failure};
 use quick_xml::events::Event;
 use serde::Deserialize;
 
 use super::denials;
-use crate::aws::cloud_control::api::RequestError;
-use crate::aws::cloud_control::{CloudError, CloudErrorKind, status};
-use crate::aws::service_table::Service;
-use crate::diagnostics::hints::CHECK_NETWORK;
-use crate::diagnostics::manual::{Advice, Topic};
-use crate::model::requests::{Code, Failure};
+use crate::cloud_control::api::RequestError;
+use crate::service_table::Service;
 
 const CONDITIONAL_CONFLICT: &str = "ConditionalRequestConflict";
 
 /// A failed call to an AWS service.
 #[derive(Debug)]
-pub(crate) struct ServiceError {
+pub struct ServiceError {
     pub(super) service: Service,
     pub(super) request: Box<RequestError>,
     /// The HTTP status, if the service responded.
@@ -39,44 +39,44 @@ impl ServiceError {
     }
 
     /// Returns the AWS error code, if the service responded with one.
-    pub(crate) fn code(&self) -> Option<&str> {
+    pub fn code(&self) -> Option<&str> {
         self.request.code()
     }
 
-    pub(crate) fn is_access_denied(&self) -> bool {
+    pub fn is_access_denied(&self) -> bool {
         matches!(self.code(), Some("AccessDenied" | "AccessDeniedException" | "UnauthorizedOperation"))
     }
 
     /// Whether Object Lock protects a version. The code is that of any other denial.
-    pub(crate) fn is_locked(&self) -> bool {
+    pub fn is_locked(&self) -> bool {
         denials::is_object_lock(&self.request.message)
     }
 
     /// Whether a conditional write overlapped another request for the same key.
-    pub(crate) fn is_conflict(&self) -> bool {
+    pub fn is_conflict(&self) -> bool {
         self.code() == Some(CONDITIONAL_CONFLICT)
     }
 
     /// Whether the function or the bucket does not exist.
-    pub(crate) fn is_not_found(&self) -> bool {
+    pub fn is_not_found(&self) -> bool {
         matches!(self.code(), Some("ResourceNotFoundException" | "NoSuchBucket"))
     }
 
-    pub(crate) fn is_unauthenticated(&self) -> bool {
+    pub fn is_unauthenticated(&self) -> bool {
         matches!(self.request.kind, CloudErrorKind::Credentials { .. })
     }
 
     /// Whether Lambda did not act on the last attempt. A lost response or its internal error leaves that open.
-    pub(crate) fn last_attempt_had_no_effect(&self) -> bool {
+    pub fn last_attempt_had_no_effect(&self) -> bool {
         self.is_unauthenticated() || self.code().is_some_and(|code| code != "ServiceException")
     }
 
-    pub(crate) fn is_transient(&self) -> bool {
+    pub fn is_transient(&self) -> bool {
         self.request.transient
     }
 
     /// Converts the error to a failure whose message starts with `context`.
-    pub(crate) fn into_failure(self, context: &str) -> Failure {
+    pub fn into_failure(self, context: &str) -> Failure {
         let code = status::code(&CloudError::new(self.request.kind.clone(), ""));
         let is_denied = self.is_access_denied() || self.is_locked();
         let advice = match &self.request.kind {
@@ -176,7 +176,7 @@ pub(super) fn parse(response: &HttpResponse) -> ErrorMetadata {
     let header = response.headers().get("x-amzn-errortype").map(str::to_owned);
     let mut metadata = ErrorMetadata::builder();
     if let Some(code) = header.or(top.code).or(query.code).or(ec2.code) {
-        metadata = metadata.code(crate::aws::cloud_control::sdk::code_name(&code));
+        metadata = metadata.code(crate::cloud_control::sdk::code_name(&code));
     } else if response.status().is_success() {
         metadata = metadata.code("InternalError").message("the response ended before its result");
     }

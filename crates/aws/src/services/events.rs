@@ -4,8 +4,8 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::Services;
-use crate::aws::cloud_control::api::RequestError;
-use crate::aws::service_table::Service;
+use crate::cloud_control::api::RequestError;
+use crate::service_table::Service;
 
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
@@ -23,7 +23,7 @@ struct Rule {
 
 impl Services {
     /// Returns a page of ARNs and the token of the next one.
-    pub(crate) async fn rules_of_bus(
+    pub async fn rules_of_bus(
         &self,
         bus: &str,
         token: Option<String>,

@@ -3,11 +3,11 @@
 use super::client::Request;
 use super::endpoint::escape;
 use super::{ServiceError, Services};
-use crate::aws::service_table::Service;
+use crate::service_table::Service;
 
 impl Services {
     /// Queues an event for a function and returns without waiting for it to run.
-    pub(crate) async fn invoke_async(&self, function: &str, event: String) -> Result<(), ServiceError> {
+    pub async fn invoke_async(&self, function: &str, event: String) -> Result<(), ServiceError> {
         let request = Request {
             path: format!("/2015-03-31/functions/{}/invocations", escape(function)),
             body: event.into(),

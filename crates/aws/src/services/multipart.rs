@@ -10,7 +10,7 @@ use super::{Attributes, Condition, ObjectLocation, Revision, ServiceError, Servi
 
 /// A part that S3 has stored.
 #[derive(Debug)]
-pub(crate) struct UploadedPart {
+pub struct UploadedPart {
     number: usize,
     etag: String,
     checksum: String,
@@ -19,7 +19,7 @@ pub(crate) struct UploadedPart {
 /// A multipart upload that is neither completed nor aborted.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub(crate) struct OpenUpload {
+pub struct OpenUpload {
     #[serde(default)]
     pub key: String,
     pub upload_id: String,
@@ -39,11 +39,7 @@ struct Completion {
 
 impl Services {
     /// Starts an upload and returns its ID.
-    pub(crate) async fn start_upload(
-        &self,
-        object: &ObjectLocation,
-        attributes: &Attributes,
-    ) -> Result<String, ServiceError> {
+    pub async fn start_upload(&self, object: &ObjectLocation, attributes: &Attributes) -> Result<String, ServiceError> {
         const ACTION: &str = "CreateMultipartUpload";
         let mut request = Request { headers: attributes.headers(), ..self.object_request("POST", ACTION, object) };
         request.path += "?uploads";
@@ -53,7 +49,7 @@ impl Services {
     }
 
     /// Uploads a part. Numbers start at 1.
-    pub(crate) async fn upload_part(
+    pub async fn upload_part(
         &self,
         object: &ObjectLocation,
         upload_id: &str,
@@ -68,7 +64,7 @@ impl Services {
         Ok(UploadedPart { number, etag, checksum })
     }
 
-    pub(crate) async fn complete_upload(
+    pub async fn complete_upload(
         &self,
         object: &ObjectLocation,
         upload_id: &str,
@@ -92,12 +88,12 @@ impl Services {
         Ok(response.revision(response.xml::<Completion>(ACTION)?.etag))
     }
 
-    pub(crate) async fn abort_upload(&self, object: &ObjectLocation, upload_id: &str) -> Result<(), ServiceError> {
+    pub async fn abort_upload(&self, object: &ObjectLocation, upload_id: &str) -> Result<(), ServiceError> {
         ignore_missing(self.exchange(self.upload_request("DELETE", "AbortMultipartUpload", object, upload_id)).await)
     }
 
     /// Returns the first 1,000 open uploads whose keys start with `prefix`.
-    pub(crate) async fn open_uploads(&self, bucket: &str, prefix: &str) -> Result<Vec<OpenUpload>, ServiceError> {
+    pub async fn open_uploads(&self, bucket: &str, prefix: &str) -> Result<Vec<OpenUpload>, ServiceError> {
         const ACTION: &str = "ListMultipartUploads";
         let root = ObjectLocation { bucket: bucket.to_owned(), key: String::new() };
         let mut request = self.object_request("GET", ACTION, &root);

@@ -11,7 +11,7 @@ use sha2::{Digest as _, Sha256};
 use super::client::{Request, Response};
 use super::endpoint::escape;
 use super::{ObjectLocation, ServiceError, Services};
-use crate::aws::service_table::Service;
+use crate::service_table::Service;
 
 /// The maximum number of bytes that one range request downloads.
 pub(super) const RANGE_BYTES: u64 = 8 << 20;
@@ -23,7 +23,7 @@ pub(super) const CHECKSUM: &str = "x-amz-checksum-sha256";
 
 /// The headers of an upload or of a read.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Attributes {
+pub struct Attributes {
     /// By lowercase name, without the two marks below.
     pub headers: BTreeMap<String, String>,
     /// Identifies the resource that wrote the object.
@@ -34,7 +34,7 @@ pub(crate) struct Attributes {
 
 /// The identity that S3 gave to written content.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Revision {
+pub struct Revision {
     pub etag: String,
     /// Absent if the bucket never had versioning, and `null` for a write while it was off.
     pub version: Option<String>,
@@ -44,7 +44,7 @@ pub(crate) struct Revision {
 
 /// An object that exists.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct LiveObject {
+pub struct LiveObject {
     pub revision: Revision,
     pub attributes: Attributes,
     pub size: u64,
@@ -52,7 +52,7 @@ pub(crate) struct LiveObject {
 
 /// The state of a key that a write or delete requires.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Condition {
+pub enum Condition {
     Absent,
     Etag(String),
 }
@@ -87,7 +87,7 @@ impl Attributes {
 
 impl Condition {
     /// Returns the condition that nothing changes after a read.
-    pub(crate) fn of(live: Option<&LiveObject>) -> Self {
+    pub fn of(live: Option<&LiveObject>) -> Self {
         live.map_or(Self::Absent, |live| Self::Etag(live.revision.etag.clone()))
     }
 }
@@ -121,7 +121,7 @@ pub(super) fn checksum(content: &[u8]) -> String {
 
 impl Services {
     /// Returns the current object or the given version, or `None` if it or its bucket does not exist.
-    pub(crate) async fn head_object(
+    pub async fn head_object(
         &self,
         object: &ObjectLocation,
         version: Option<&str>,
@@ -169,11 +169,7 @@ impl Services {
     }
 
     /// Downloads an object in ranges and returns its SHA-256.
-    pub(crate) async fn hash_object(
-        &self,
-        object: &ObjectLocation,
-        live: &LiveObject,
-    ) -> Result<[u8; 32], ServiceError> {
+    pub async fn hash_object(&self, object: &ObjectLocation, live: &LiveObject) -> Result<[u8; 32], ServiceError> {
         let (mut hash, mut offset) = (Sha256::new(), 0);
         while offset < live.size {
             let end = live.size.min(offset + RANGE_BYTES);
@@ -191,7 +187,7 @@ impl Services {
     }
 
     /// Returns the tags of the current object.
-    pub(crate) async fn object_tags(&self, object: &ObjectLocation) -> Result<Vec<(String, String)>, ServiceError> {
+    pub async fn object_tags(&self, object: &ObjectLocation) -> Result<Vec<(String, String)>, ServiceError> {
         const ACTION: &str = "GetObjectTagging";
         let mut request = self.object_request("GET", ACTION, object);
         request.path += "?tagging";
@@ -199,7 +195,7 @@ impl Services {
         Ok(tags.into_iter().map(|tag| (tag.key, tag.value)).collect())
     }
 
-    pub(crate) async fn put_object(
+    pub async fn put_object(
         &self,
         object: &ObjectLocation,
         attributes: &Attributes,
@@ -213,12 +209,12 @@ impl Services {
     }
 
     /// Deletes the current object if it has this ETag. In a versioned bucket, that adds a delete marker.
-    pub(crate) async fn delete_object_if(&self, object: &ObjectLocation, etag: &str) -> Result<(), ServiceError> {
+    pub async fn delete_object_if(&self, object: &ObjectLocation, etag: &str) -> Result<(), ServiceError> {
         let request = self.object_request("DELETE", "DeleteObject", object);
         ignore_missing(self.exchange_if(request, &Condition::Etag(etag.to_owned())).await)
     }
 
-    pub(crate) async fn delete_version(&self, object: &ObjectLocation, version: &str) -> Result<(), ServiceError> {
+    pub async fn delete_version(&self, object: &ObjectLocation, version: &str) -> Result<(), ServiceError> {
         let request = self.version_request("DELETE", "DeleteObjectVersion", object, Some(version));
         ignore_missing(self.exchange(request).await)
     }

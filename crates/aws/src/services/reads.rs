@@ -5,9 +5,9 @@ use serde_json::{Map as JsonMap, Value as Json};
 use super::Services;
 use super::client::Request;
 use super::endpoint::query_string;
-use crate::aws::cloud_control::api::RequestError;
-use crate::aws::partition::Partition;
-use crate::aws::service_table::Service;
+use crate::cloud_control::api::RequestError;
+use crate::partition::Partition;
+use crate::service_table::Service;
 
 /// The way in which a service takes the parameters of a read.
 #[derive(Debug, Clone, Copy)]
@@ -22,7 +22,7 @@ pub enum Encoding<'a> {
 
 impl Services {
     /// Returns the body of the response.
-    pub(in crate::aws) async fn read(
+    pub(crate) async fn read(
         &self,
         (service, action): (Service, &'static str),
         region: &str,
@@ -50,7 +50,7 @@ impl Services {
     }
 
     /// Whether Cloud Control is redirected to an emulator, but a call to `service` would reach AWS.
-    pub(crate) fn leaves_emulator(&self, service: &str) -> bool {
+    pub fn leaves_emulator(&self, service: &str) -> bool {
         let is_aws = |url: String| is_aws_url(&url, Partition::of(&self.region));
         self.bypasses_custom_endpoint(service) && !self.urls.get("cloudcontrol").is_some_and(is_aws)
     }

@@ -11,23 +11,23 @@ use aws_sigv4::http_request::{
 use aws_sigv4::sign::v4::SigningParams;
 use aws_smithy_async::time::TimeSource;
 use aws_smithy_runtime_api::box_error::BoxError;
+use lifecycle::cloud::CloudErrorKind;
+use lifecycle::diagnostics::hints::RENEW_CREDENTIALS;
 use serde::{Deserialize, Serialize};
 
 use super::client::Request;
 use super::endpoint::{bucket_url, escape, query_string};
 use super::{ServiceError, Services};
-use crate::aws::cloud_control::CloudErrorKind;
-use crate::aws::service_table::Service;
-use crate::diagnostics::hints::RENEW_CREDENTIALS;
+use crate::service_table::Service;
 
 /// The longest validity that S3 accepts for a presigned URL.
-pub(crate) const MAX_URL_VALIDITY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+pub const MAX_URL_VALIDITY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 /// A presigned URL expires with its credentials, so they are renewed unless they outlast the longest Lambda run.
 const MIN_CREDENTIALS_LIFETIME: Duration = Duration::from_secs(15 * 60);
 
 /// The bucket and key of an object.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct ObjectLocation {
+pub struct ObjectLocation {
     pub bucket: String,
     pub key: String,
 }
@@ -40,26 +40,22 @@ impl std::fmt::Display for ObjectLocation {
 
 impl Services {
     /// Returns an object's content, or `None` if the bucket has no such key.
-    pub(crate) async fn get_object(&self, object: &ObjectLocation) -> Result<Option<Vec<u8>>, ServiceError> {
+    pub async fn get_object(&self, object: &ObjectLocation) -> Result<Option<Vec<u8>>, ServiceError> {
         match self.send(self.object_request("GET", "GetObject", object)).await {
             Err(error) if error.code() == Some("NoSuchKey") => Ok(None),
             result => result.map(Some),
         }
     }
 
-    pub(crate) async fn delete_object(&self, object: &ObjectLocation) -> Result<(), ServiceError> {
+    pub async fn delete_object(&self, object: &ObjectLocation) -> Result<(), ServiceError> {
         self.send(self.object_request("DELETE", "DeleteObject", object)).await.map(drop)
     }
 
     /// Returns a URL that accepts a PUT with any body and headers.
-    pub(crate) async fn presign_put(
-        &self,
-        object: &ObjectLocation,
-        validity: Duration,
-    ) -> Result<String, ServiceError> {
+    pub async fn presign_put(&self, object: &ObjectLocation, validity: Duration) -> Result<String, ServiceError> {
         let request = self.object_request("PUT", "PutObject", object);
         self.presign(&request, validity).await.map_err(|error| {
-            let (message, next) = match crate::aws::identity::credentials::explain(&*error) {
+            let (message, next) = match crate::identity::credentials::explain(&*error) {
                 Some(diagnosis) => (diagnosis.what, diagnosis.next),
                 None => (error.to_string(), RENEW_CREDENTIALS.to_owned()),
             };
@@ -122,8 +118,8 @@ impl Services {
 #[cfg(unix)]
 mod tests {
     use super::*;
-    use crate::aws::identity::connect;
     use crate::config;
+    use crate::identity::connect;
 
     #[tokio::test]
     async fn concurrent_presigning_shares_a_failed_prompt() {

@@ -4,12 +4,12 @@ use serde::Deserialize;
 use serde_json::{Map as JsonMap, Value as Json};
 
 use super::{ServiceError, Services};
-use crate::aws::service_table::Service;
+use crate::service_table::Service;
 
 /// One version of a secret. It has no `Debug`, because of the value.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub(crate) struct SecretVersion {
+pub struct SecretVersion {
     #[serde(rename = "ARN")]
     pub arn: String,
     pub version_id: String,
@@ -20,7 +20,7 @@ pub(crate) struct SecretVersion {
 }
 
 impl Services {
-    pub(crate) async fn get_secret_value(
+    pub async fn get_secret_value(
         &self,
         id: &str,
         version: Option<&str>,

@@ -4,12 +4,12 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::{ServiceError, Services};
-use crate::aws::service_table::Service;
+use crate::service_table::Service;
 
 /// A parameter with its decrypted value.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub(crate) struct Parameter {
+pub struct Parameter {
     /// `String`, `StringList` or `SecureString`.
     pub r#type: String,
     pub value: String,
@@ -22,7 +22,7 @@ struct GetParameterResponse {
 }
 
 impl Services {
-    pub(crate) async fn get_parameter(&self, name: &str) -> Result<Parameter, ServiceError> {
+    pub async fn get_parameter(&self, name: &str) -> Result<Parameter, ServiceError> {
         let request = json!({"Name": name, "WithDecryption": true});
         let response: GetParameterResponse = self.json((Service::Ssm, "AmazonSSM"), "GetParameter", &request).await?;
         Ok(response.parameter)

@@ -2,20 +2,20 @@
 
 use std::time::Duration;
 
+use lifecycle::model::existence::{StampCall, StampRequest};
 use serde_json::Value as Json;
 
 use super::Services;
 use super::client::Request;
 use super::endpoint::escape;
-use crate::aws::service_table::Service;
-use crate::model::existence::{StampCall, StampRequest};
+use crate::service_table::Service;
 
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 impl Services {
     /// Returns a value that a resource with the same identifier would not have after a deletion and a new create.
     /// It is `None` if the type has no such call, or the call fails.
-    pub(crate) async fn creation_stamp(&self, cfn_type: &str, identifier: &str) -> Option<String> {
+    pub async fn creation_stamp(&self, cfn_type: &str, identifier: &str) -> Option<String> {
         let call = StampCall::of(cfn_type)?;
         if self.bypasses_custom_endpoint(call.service) {
             return None;

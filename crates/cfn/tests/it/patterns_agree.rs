@@ -13,7 +13,7 @@ const SKIPPED: usize = 1;
 
 #[test]
 fn matches_agree_with_an_independent_engine() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../cf-schemas/download/resources");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../cf-schemas/download/resources");
     let files = std::fs::read_dir(&folder).expect("run `make generate` first");
     let mut patterns = BTreeSet::new();
     for file in files {

@@ -3,10 +3,10 @@
 use std::sync::LazyLock;
 
 use cfn::bundle::Bundle;
+use lifecycle::Lifecycle;
+use lifecycle::inputs::validate::Schemas;
+use lifecycle::model::requests::{CheckRequest, CheckResult, Settings};
 use metadata::view::Resource;
-use provider::inputs::validate::Schemas;
-use provider::lifecycle::{CheckRequest, Lifecycle, Settings};
-use provider::model::requests::CheckResult;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Urn, Value};
 

@@ -3,12 +3,12 @@
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
+use aws::cloud_control::api::{Api as _, RequestError};
+use aws::cloud_control::sdk::SdkApi;
 use aws_sdk_cloudcontrol::error::ProvideErrorMetadata as _;
+use lifecycle::cloud::classify::ErrorClass;
+use lifecycle::cloud::{CloudErrorKind, Created};
 use metadata::view::{Operation, Resource};
-use provider::aws::cloud_control::api::{Api as _, RequestError};
-use provider::aws::cloud_control::classify::ErrorClass;
-use provider::aws::cloud_control::sdk::SdkApi;
-use provider::aws::cloud_control::{CloudErrorKind, Created};
 use serde_json::Value as Json;
 use value::{Map, Value};
 

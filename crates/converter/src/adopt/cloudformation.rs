@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use provider::aws::CloudFormation;
+use aws::CloudFormation;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 

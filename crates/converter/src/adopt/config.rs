@@ -2,9 +2,9 @@
 
 use std::collections::HashMap;
 
+use lifecycle::model::detector::Detector;
+use lifecycle::model::place::{Object, Place};
 use metadata::view::Resource as Native;
-use provider::model::detector::Detector;
-use provider::model::place::{Object, Place};
 use value::{Map, Value};
 
 use super::deployed::Deployed;

@@ -1,7 +1,7 @@
 //! Converts evaluated template properties to the inputs that the program passes.
 
+use lifecycle::model::union;
 use metadata::view::{Properties, Type};
-use provider::model::union;
 use value::{Map, Value};
 
 use super::evaluate::{apply, json_text, plain_json, scalar};

@@ -41,9 +41,9 @@ mod unknowns;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
 
-use provider::aws::CloudFormation;
-use provider::aws::identity::{self, IdentityError, Session};
-use provider::config::{ConfigError, Configuration};
+use aws::CloudFormation;
+use aws::config::{ConfigError, Configuration};
+use aws::identity::{self, IdentityError, Session};
 use value::Map;
 
 use self::cloudformation::provider_error;
@@ -225,7 +225,7 @@ pub(crate) fn connect(
     settings.extend(profile.map(|profile| ("profile".to_owned(), profile.into())));
     let attempts = attempts.filter(|_| variable("AWS_MAX_ATTEMPTS").is_none());
     settings.extend(attempts.map(|attempts| ("maxRetries".to_owned(), f64::from(attempts).into())));
-    let configuration = provider::config::read(&settings, &BTreeMap::new(), None, &variable).map_err(provider_error)?;
+    let configuration = aws::config::read(&settings, &BTreeMap::new(), None, &variable).map_err(provider_error)?;
 
     let mut warnings = Vec::new();
     let session = identity::connect(&configuration, &variable, &mut warnings);

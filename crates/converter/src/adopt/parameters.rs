@@ -3,14 +3,13 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use provider::model::detector;
+use lifecycle::model::detector;
 
 use super::deployed::Deployed;
 use super::unknowns::Unknowns;
 use crate::commands;
 use crate::diagnostic::{Diagnostic, Diagnostics, warning};
-use crate::document::edit;
-use crate::document::{Kind, Node, is_number};
+use crate::document::{Kind, Node, edit, is_number};
 use crate::template::{self, Expr, ExprKind, Parameter, Stack};
 use crate::translate::Keys;
 use crate::withheld::Values;

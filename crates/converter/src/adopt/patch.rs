@@ -3,11 +3,11 @@
 //! For example, the template has `Variables: {QUEUE: !Ref Queue, LEVEL: info}`, and someone has set `LEVEL` to `debug`. Only
 //! that constant changes. The walk has each expression with its `old` value, and the `new` value from AWS.
 
+use lifecycle::compare::input_context::InputPath;
+use lifecycle::compare::pairing::{By, Pairs};
+use lifecycle::model::marks::Mark;
+use lifecycle::model::place::{Place, Shape};
 use metadata::view::Type;
-use provider::compare::input_context::InputPath;
-use provider::compare::pairing::{By, Pairs};
-use provider::model::marks::Mark;
-use provider::model::place::{Place, Shape};
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
@@ -184,7 +184,7 @@ impl Patch<'_, '_> {
         let new = &match new.unsecret().as_str() {
             _ if old.contains_secret() => Value::secret(new.unsecret().clone()),
             // Unless the release's template has the deployed value, the release would write today's.
-            Some(text) if has_lookup && !provider::model::detector::is_credential(last_key(path), text) => text.into(),
+            Some(text) if has_lookup && !lifecycle::model::detector::is_credential(last_key(path), text) => text.into(),
             _ => new.clone(),
         };
         self.note(path.clone(), Some((old, expr)), Some(new));

@@ -5,11 +5,11 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use lifecycle::model::detector::{self, Detector};
+use lifecycle::model::place::{Object, Shape};
+use lifecycle::model::requests::Settings;
+use lifecycle::state::checkpoint;
 use provider::adopted::Adopted;
-use provider::lifecycle::Settings;
-use provider::model::detector::{self, Detector};
-use provider::model::place::{Object, Shape};
-use provider::state::checkpoint;
 use value::{Map, PropertyPath, Segment, Value};
 
 use super::deployed::Deployed;

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, HashMap};
 
 use futures_util::StreamExt as _;
+use lifecycle::cloud::Created;
+use lifecycle::model::convert;
 use metadata::view::{self, Operation};
 use provider::adopted::Adopted;
-use provider::aws::cloud_control::Created;
-use provider::model::convert;
 use value::{Map, Value};
 
 use super::cloud_control::{self, Client, Miss, Wanted};

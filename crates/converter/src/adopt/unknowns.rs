@@ -177,7 +177,7 @@ impl Scope<'_> {
     /// Returns what the program has in place of an expression that it cannot evaluate: the deployed value, or config.
     pub fn stand_in(&mut self, expr: &Expr, owner: Option<&str>) -> Option<ExprKind> {
         let known = self.unknowns.facts.get(&expr.to_string()).map(|fact| fact.value.clone());
-        let is_credential = |text| provider::model::detector::is_credential(&expr.to_string(), text);
+        let is_credential = |text| lifecycle::model::detector::is_credential(&expr.to_string(), text);
         let is_secret = self.secrecy(expr)? || known.as_ref().and_then(Value::as_str).is_some_and(is_credential);
 
         let (name, description) = match (&expr.kind, &known) {

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::LazyLock;
 
-use provider::aws::DefaultNetwork;
+use aws::DefaultNetwork;
 use serde_json::Value as Json;
 
 use super::conditions::{self, matches};

@@ -3,9 +3,9 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use provider::aws::cloud_control::api::RequestError;
-use provider::aws::{Encoding, Inventory};
-use provider::model::requests::{Code, Failure};
+use aws::cloud_control::api::RequestError;
+use aws::{Encoding, Inventory};
+use lifecycle::model::requests::{Code, Failure};
 use serde_json::{Map, Value as Json};
 use tokio::time::timeout;
 

@@ -1,7 +1,7 @@
 //! Classifies AWS's errors by whether more permissions or another run could help. No other module reads their wording.
 
-use provider::aws::cloud_control::api::RequestError;
-use provider::aws::cloud_control::classify::ErrorClass;
+use aws::cloud_control::api::RequestError;
+use lifecycle::cloud::classify::ErrorClass;
 use serde::Serialize;
 
 // The lists of wordings are in lower case.
@@ -130,7 +130,7 @@ fn mentions(message: &str, wordings: &[&str]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use provider::aws::cloud_control::CloudErrorKind;
+    use lifecycle::cloud::CloudErrorKind;
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! The config that stands for the inputs that are secret or that AWS does not return.
 
+use lifecycle::model::place::Object;
 use metadata::view::{Properties, Resource, Type};
-use provider::model::place::Object;
 use value::{Map, PropertyPath, Segment, Value};
 
 use crate::adopt::literal;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use aws::DefaultNetwork;
 use futures_util::{StreamExt as _, TryStreamExt as _};
-use provider::aws::DefaultNetwork;
 use serde_json::{Map, Value as Json};
 
 use super::calls::{Call, CallError, Client, text_at};

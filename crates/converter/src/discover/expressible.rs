@@ -1,7 +1,7 @@
 //! Removes the values that a typed program cannot express: those that an enum of the SDK lacks.
 
+use lifecycle::model::place::{Object, Place, Shape};
 use metadata::view::Type;
-use provider::model::place::{Object, Place, Shape};
 use value::{Map, PropertyPath, Value};
 
 /// Removes the nearest optional property around each such value, and returns their paths. A list goes whole, because an

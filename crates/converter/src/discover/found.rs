@@ -1,8 +1,7 @@
 //! A resource that was found, and the naming conventions of the schemas.
 
+use lifecycle::model::{convert, detector};
 use metadata::view::{Property, Resource};
-use provider::model::convert;
-use provider::model::detector;
 use serde_json::Value as Json;
 use value::Map;
 

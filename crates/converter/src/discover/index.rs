@@ -9,8 +9,8 @@ use std::hash::Hash;
 use std::ops::Range;
 use std::rc::Rc;
 
+use lifecycle::model::detector::is_credential_name;
 use metadata::view::{Property, Resource, Type};
-use provider::model::detector::is_credential_name;
 use value::{Map, Value};
 
 use super::found::{is_own, stem};

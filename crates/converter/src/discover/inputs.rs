@@ -1,10 +1,9 @@
 //! Derives the inputs that the program passes for a resource.
 
+use lifecycle::model::detector::{Detector, is_credential_name};
+use lifecycle::model::place::{Object, Place, Shape};
+use lifecycle::model::requests::{CheckFailure, Settings};
 use metadata::view::{Resource, Type};
-use provider::lifecycle::Settings;
-use provider::model::detector::{Detector, is_credential_name};
-use provider::model::place::{Object, Place, Shape};
-use provider::model::requests::CheckFailure;
 use serde_json::Value as Json;
 use value::{Map, PropertyPath, Segment, Unknown, Value};
 

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
+use lifecycle::model::marks::Mark;
+use lifecycle::model::place::{Object, Place, Shape};
 use metadata::view::Resource;
-use provider::model::marks::Mark;
-use provider::model::place::{Object, Place, Shape};
 use value::{Map, PropertyPath, Value};
 
 use super::found::{is_own, noun, service, stem};

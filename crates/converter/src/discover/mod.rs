@@ -68,9 +68,9 @@ use std::path::Path;
 use std::pin::pin;
 use std::time::Duration;
 
+use aws::Inventory;
 pub(crate) use imports::{guards_only, imports};
 use indicatif::ProgressBar;
-use provider::aws::Inventory;
 pub(crate) use selection::Filters;
 
 use self::calls::Client;

@@ -1,6 +1,6 @@
 //! Finds the account and the region that a resource's own ARN or owner names.
 
-use provider::aws::Inventory;
+use aws::Inventory;
 use serde_json::Value as Json;
 
 use super::found::{Found, service};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
+use lifecycle::model::place::Object;
 use provider::adopted::Adopted;
-use provider::model::place::Object;
 use value::{Map, PropertyPath, Value};
 
 use super::cycles::{self, Edge};

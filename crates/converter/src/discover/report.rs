@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use provider::aws::Inventory;
+use aws::Inventory;
 use serde_json::{Value as Json, json};
 
 use super::Discovery;

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
+use lifecycle::diagnostics::unsupported_types;
 use metadata::view::Resource;
-use provider::diagnostics::unsupported_types;
 
 use super::found::{Key, service};
 use crate::diagnostic::{Diagnostic, error, suggest};

@@ -10,7 +10,7 @@ use serde_json::Value as Json;
 
 use super::found::{scalar, service, values_at};
 
-const TABLE: &str = include_str!("../../../cf-schemas/semantics/shared-lists.yaml");
+const TABLE: &str = include_str!("../../../../cf-schemas/semantics/shared-lists.yaml");
 /// The keys of an entry that have another name in the separate resource.
 const RENAMED: [(&str, &str); 2] = [("Sid", "StatementId"), ("DeviceName", "Device")];
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use provider::aws::Inventory;
+use aws::Inventory;
 use serde_json::Value as Json;
 
 use super::found::Found;

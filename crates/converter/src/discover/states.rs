@@ -5,9 +5,9 @@ use std::fs::File;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
+use aws::Inventory;
+use lifecycle::compare::arn::{is_arn, same_resource};
 use metadata::view::Operation;
-use provider::aws::Inventory;
-use provider::compare::arn::{is_arn, same_resource};
 use serde::Deserialize;
 use serde_json::Value as Json;
 use value::Urn;

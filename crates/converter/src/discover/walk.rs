@@ -7,14 +7,14 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::pin::Pin;
 use std::time::Duration;
 
+use aws::Inventory;
+use aws::cloud_control::api::RequestError;
 use futures_util::StreamExt as _;
 use futures_util::stream::FuturesUnordered;
 use indicatif::ProgressBar;
+use lifecycle::cloud::CloudErrorKind;
+use lifecycle::model::convert;
 use metadata::view::{Operation, Resource};
-use provider::aws::Inventory;
-use provider::aws::cloud_control::CloudErrorKind;
-use provider::aws::cloud_control::api::RequestError;
-use provider::model::convert;
 use serde_json::Value as Json;
 use tokio::time::{Instant, sleep_until, timeout};
 

@@ -1,6 +1,6 @@
 //! Decides what each resource of a template becomes.
 
-use provider::diagnostics::unsupported_types;
+use lifecycle::diagnostics::unsupported_types;
 
 use super::components::{Interface, Interfaces};
 use crate::diagnostic::{Diagnostic, error, suggest};

@@ -1,7 +1,7 @@
 //! Translates written values together with the schema, so that typed properties are renamed but other keys are not.
 
+use lifecycle::model::detector;
 use metadata::view::{Properties, Type};
-use provider::model::detector;
 
 use super::lists::without_null_entries;
 use super::program::Translator;

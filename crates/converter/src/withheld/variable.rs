@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use provider::model::detector;
+use lifecycle::model::detector;
 use value::{Map, PropertyPath, Segment, Value};
 
 const MAX_LABEL_LENGTH: usize = 64;

@@ -1,8 +1,8 @@
 //! Computes the diff, the JSON patch and the previewed outputs of a change.
 
-pub(crate) mod obstacles;
+pub mod obstacles;
 pub mod patch;
 pub mod plan;
 pub mod predict;
-pub(crate) mod removals;
+pub mod removals;
 mod reordered;

@@ -1,9 +1,9 @@
 //! Classifies Cloud Control error codes.
 //!
 //! A handler error code (`NotUpdatable`) and its exception (`NotUpdatableException`) have the same class. Retries also
-//! depend on the operation and the message; see [`super::retry`].
+//! depend on the operation and the message.
 
-use crate::aws::identity::codes::Kind;
+use crate::cloud::common_codes::Kind;
 
 /// A class of error codes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

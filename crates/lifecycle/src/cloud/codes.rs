@@ -2,7 +2,7 @@
 
 /// The cause of a conflict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Conflict {
+pub enum Conflict {
     /// A different request used the same client token.
     Token,
     /// Another request on the resource is in progress.
@@ -11,7 +11,7 @@ pub(super) enum Conflict {
 }
 
 impl Conflict {
-    pub(super) fn of(code: &str) -> Option<Self> {
+    pub fn of(code: &str) -> Option<Self> {
         match handler_code(code) {
             "ClientTokenConflict" => Some(Self::Token),
             "ConcurrentOperation" => Some(Self::Concurrent),
@@ -22,7 +22,7 @@ impl Conflict {
 }
 
 /// Strips the `Exception` suffix, except from `GeneralServiceException`, which is itself a handler error code.
-pub(super) fn handler_code(code: &str) -> &str {
+pub fn handler_code(code: &str) -> &str {
     match code {
         "GeneralServiceException" => code,
         _ => code.strip_suffix("Exception").unwrap_or(code),
@@ -30,7 +30,7 @@ pub(super) fn handler_code(code: &str) -> &str {
 }
 
 /// Whether the code reports a missing resource, as opposed to a missing type.
-pub(super) fn is_not_found(code: &str) -> bool {
+pub fn is_not_found(code: &str) -> bool {
     matches!(handler_code(code), "ResourceNotFound" | "NotFound")
 }
 

@@ -1,7 +1,7 @@
 //! Classifies AWS error codes, regardless of the service that returned them.
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub enum Kind {
     /// Credentials that are unknown, expired or missing.
     Credentials,
     /// A signature mismatch, caused by a wrong secret key or clock skew.
@@ -15,7 +15,7 @@ pub(crate) enum Kind {
 
 impl Kind {
     /// The kind of a code without namespace, with or without `Exception`.
-    pub(crate) fn of(code: &str) -> Self {
+    pub fn of(code: &str) -> Self {
         match code.strip_suffix("Exception").unwrap_or(code) {
             "UnrecognizedClient"
             | "ExpiredToken"

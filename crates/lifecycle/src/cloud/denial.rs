@@ -1,6 +1,6 @@
 //! The facts in AWS's message about a denied call, and the next step that they support.
 
-use crate::aws::cloud_control::message_patterns::{DENIALS, EXPLICIT_DENIALS, INVALID_TOKEN, contains_any};
+use crate::cloud::message_patterns::{DENIALS, EXPLICIT_DENIALS, INVALID_TOKEN, contains_any};
 
 /// Policies that limit what a grant allows.
 const GUARDRAILS: [&str; 5] = [
@@ -15,14 +15,14 @@ const GUARDRAILS: [&str; 5] = [
 const BEFORE_ACTION: [&str; 2] = ["not authorized to perform", "Access denied for operation"];
 
 /// Whether the message reports a denial by a policy. A handler also uses AccessDenied if its own token is rejected.
-pub(crate) fn is_reported(message: &str) -> bool {
+pub fn is_reported(message: &str) -> bool {
     // Cloud Control repeats the code after the message of a read or list handler.
     let message = message.split_once("(HandlerErrorCode:").map_or(message, |(message, _)| message);
     contains_any(message, DENIALS) && !contains_any(message, INVALID_TOKEN)
 }
 
 /// The denied action. A handler may name it without its service, as in `CreateBucket`.
-pub(crate) fn named_action(message: &str) -> Option<&str> {
+pub fn named_action(message: &str) -> Option<&str> {
     let (_, rest) = BEFORE_ACTION.iter().find_map(|phrase| message.split_once(phrase))?;
     let is_part = |it: char| it.is_ascii_alphanumeric() || matches!(it, ':' | '-');
     let word = rest.trim_start_matches([':', ' ', '\'', '"']).split(|it| !is_part(it)).next()?;
@@ -32,7 +32,7 @@ pub(crate) fn named_action(message: &str) -> Option<&str> {
 }
 
 /// The user or session that IAM has denied, as in `User: ARN is not authorized`. A service is not one.
-pub(crate) fn named_principal(message: &str) -> Option<&str> {
+pub fn named_principal(message: &str) -> Option<&str> {
     let (before, _) = message.split_once(" is not authorized")?;
     let mut words = before.split_whitespace().rev();
     let principal = words.next()?.trim_matches(['\'', '"', '`']);
@@ -42,7 +42,7 @@ pub(crate) fn named_principal(message: &str) -> Option<&str> {
 }
 
 /// The step that lets `identity` perform `action`.
-pub(crate) fn next_step(identity: &str, action: &str, message: &str) -> String {
+pub fn next_step(identity: &str, action: &str, message: &str) -> String {
     if contains_any(message, EXPLICIT_DENIALS) {
         format!(
             "an explicit deny overrides any allow; change the policy named in the AWS error above to permit {action}"

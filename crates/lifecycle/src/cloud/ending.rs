@@ -1,10 +1,6 @@
 //! How a request ended, whether this call sent it or an earlier run did.
-//!
-//! The types are `pub` only because [`super::CloudControl`] mentions them. Other crates cannot name them.
 
-use super::api::RequestError;
 use super::codes::handler_code;
-use super::error::CloudErrorKind;
 use super::event::{Event, Status};
 
 /// The last known state of a request.
@@ -32,7 +28,7 @@ pub enum Cause {
 }
 
 impl Ending {
-    pub(super) fn of(event: &Event) -> Self {
+    pub fn of(event: &Event) -> Self {
         match event.status {
             Status::Pending | Status::InProgress | Status::CancelInProgress => Self::Open,
             Status::Success => Self::Succeeded,
@@ -46,20 +42,12 @@ impl Ending {
         }
     }
 
-    /// Classifies a failed submission. Only a permanent AWS or credential error proves that nothing started.
-    pub(super) fn of_submission(error: &RequestError) -> Self {
-        match error.kind {
-            CloudErrorKind::Service { .. } | CloudErrorKind::Credentials { .. } if !error.transient => Self::Rejected,
-            _ => Self::Open,
-        }
-    }
-
     /// Whether a create that the state records as open, and that ended so, leaves its identifier unproven.
     ///
     /// A name that the program chose was free when the request began. But the request may have ended without creating
     /// anything, and anyone can have taken the name in the hours since. So our own resource needs an import if AWS has
     /// canceled its create halfway, or has forgotten it, which it does after seven days.
-    pub(crate) fn disowns(self, is_identifier_chosen: bool) -> bool {
+    pub fn disowns(self, is_identifier_chosen: bool) -> bool {
         match self {
             Self::Failed(Cause::Collision) => true,
             Self::Failed(Cause::Other) | Self::Canceled | Self::Forgotten => is_identifier_chosen,
@@ -68,7 +56,7 @@ impl Ending {
     }
 
     /// The words that follow "the create" in a message about an identifier that this ending [disowns](Self::disowns).
-    pub(crate) fn disowning(self) -> &'static str {
+    pub fn disowning(self) -> &'static str {
         match self {
             Self::Failed(Cause::Collision) => "failed with AlreadyExists, so this stack does not own it",
             Self::Canceled => "was canceled, so the name may be someone else's",
@@ -78,7 +66,7 @@ impl Ending {
     }
 
     /// Whether it is not known yet if such a create [disowns](Self::disowns) a name that the program chose.
-    pub(crate) fn may_disown(self, is_identifier_chosen: bool) -> bool {
+    pub fn may_disown(self, is_identifier_chosen: bool) -> bool {
         self == Self::Open && is_identifier_chosen
     }
 }

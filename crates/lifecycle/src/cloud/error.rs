@@ -8,7 +8,7 @@ use super::{Model, Redacted};
 /// A failed request or operation.
 ///
 /// The message has the AWS error and its context. It is not redacted yet, and AWS may quote secret inputs.
-/// [`crate::lifecycle::advice`] adds the next step.
+/// [`crate::operations::advice`] adds the next step.
 #[derive(Debug, Clone, thiserror::Error)]
 #[error("{message}")]
 pub struct CloudError {
@@ -42,16 +42,16 @@ impl CloudError {
     }
 
     /// What AWS wrote, without the code and the context. An error without a report has only its own message.
-    pub(crate) fn aws_message(&self) -> &str {
+    pub fn aws_message(&self) -> &str {
         self.report.as_ref().map_or(&self.message, |report| &report.message)
     }
 
-    pub(crate) fn failed_hooks(&self) -> &[Hook] {
+    pub fn failed_hooks(&self) -> &[Hook] {
         self.report.as_ref().map_or(&[], |report| &report.failed_hooks)
     }
 
     /// Whether a hook has stopped the operation. One in mode WARN stops nothing, and an event may list no hooks.
-    pub(crate) fn is_blocked_by_hook(&self) -> bool {
+    pub fn is_blocked_by_hook(&self) -> bool {
         self.aws_message().contains("hook(s) failed") || self.failed_hooks().iter().any(|it| it.failure_mode == "FAIL")
     }
 }
@@ -85,7 +85,7 @@ pub enum CloudErrorKind {
 
 impl CloudErrorKind {
     /// Whether the request token is unknown or expired.
-    pub(super) fn is_unknown_request(&self) -> bool {
+    pub fn is_unknown_request(&self) -> bool {
         matches!(self, Self::Service { code } if code == "RequestTokenNotFoundException" || code == "RequestTokenNotFound")
     }
 }
@@ -153,17 +153,13 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::aws::cloud_control::Created;
-    use crate::aws::cloud_control::api::Mutation;
+    use crate::cloud::Created;
 
     #[test]
     fn debug_output_shows_no_document() {
         let model = || json!({"Password": "canary"});
         let error = || CloudError::new(CloudErrorKind::Malformed, "bad");
-        let text = r#"{"Password":"canary"}"#;
         for printed in [
-            format!("{:?}", Mutation::Create { desired: text }),
-            format!("{:?}", Mutation::Update { identifier: "q-1", patch: text }),
             format!("{:?}", Created { identifier: "q-1".to_owned(), model: model() }),
             format!(
                 "{:#?}",

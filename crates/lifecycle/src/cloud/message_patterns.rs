@@ -1,7 +1,7 @@
 //! Lowercase fragments of AWS error messages, for cases that the error code does not distinguish.
 
 /// A new role or principal is not yet visible to the service.
-pub(crate) const ROLE_NOT_PROPAGATED: &[&str] = &[
+pub const ROLE_NOT_PROPAGATED: &[&str] = &[
     "be assumed",
     "unable to assume",
     "not able to assume",
@@ -37,7 +37,7 @@ pub(crate) const ROLE_NOT_PROPAGATED: &[&str] = &[
 ];
 
 /// A role cannot be assumed. Under AccessDenied this may concern the caller rather than a new role.
-pub(super) const ASSUME_ROLE_DENIED: &[&str] = &[
+pub const ASSUME_ROLE_DENIED: &[&str] = &[
     "not authorized to perform sts:assumerole",
     "not authorized to perform: sts:assumerole",
     "not authorized to perform assumerole",
@@ -46,7 +46,7 @@ pub(super) const ASSUME_ROLE_DENIED: &[&str] = &[
 ];
 
 /// Throttling that the handler reports under a generic code.
-pub(crate) const THROTTLED: &[&str] = &[
+pub const THROTTLED: &[&str] = &[
     "rate exceeded",
     "requestlimitexceeded",
     "request limit exceeded",
@@ -61,7 +61,7 @@ pub(crate) const THROTTLED: &[&str] = &[
 ];
 
 /// A delete is rejected because of the resource's deletion protection.
-pub(crate) const DELETION_PROTECTED: &[&str] = &[
+pub const DELETION_PROTECTED: &[&str] = &[
     "deletion protection",
     "deletionprotection",
     "deletion_protection",
@@ -73,17 +73,17 @@ pub(crate) const DELETION_PROTECTED: &[&str] = &[
 ];
 
 /// A delete is rejected because of the resource's contents.
-pub(crate) const NOT_EMPTY: &[&str] = &["not empty", "non-empty", "still contains", "contains recovery points"];
+pub const NOT_EMPTY: &[&str] = &["not empty", "non-empty", "still contains", "contains recovery points"];
 
 /// A read concerns a resource of another region: S3 lists the buckets of all regions. The code `PermanentRedirect` is not
 /// among these, because a denial quotes the resource's name, which may contain that word.
-pub(crate) const REDIRECTED: &[&str] = &["status code: 301", "must be addressed using the specified endpoint"];
+pub const REDIRECTED: &[&str] = &["status code: 301", "must be addressed using the specified endpoint"];
 
 /// A read concerns a VPC's main route table association, which EC2 lists among those of subnets.
-pub(crate) const MAIN_ASSOCIATION: &[&str] = &["does not belong to a subnet"];
+pub const MAIN_ASSOCIATION: &[&str] = &["does not belong to a subnet"];
 
 /// An outage that the handler reports under a generic code.
-pub(crate) const UNAVAILABLE: &[&str] = &[
+pub const UNAVAILABLE: &[&str] = &[
     // Not in `THROTTLED`, whose retries have no time limit: some services give this status to a full quota.
     "status code: 429",
     "status code: 500",
@@ -95,11 +95,11 @@ pub(crate) const UNAVAILABLE: &[&str] = &[
 ];
 
 /// The connection between the handler and its service failed.
-pub(super) const CONNECTION_FAILED: &[&str] = &["connection reset", "unable to execute http request"];
+pub const CONNECTION_FAILED: &[&str] = &["connection reset", "unable to execute http request"];
 
 /// The service rejected the call for a reason that passes by itself: another change is running, or it asks to wait.
 /// A bare "try again" is not among them, because it also follows advice, as in "attach a policy and try again".
-pub(crate) const TEMPORARY: &[&str] = &[
+pub const TEMPORARY: &[&str] = &[
     "concurrent modification",
     "concurrentmodification",
     "concurrent update",
@@ -134,17 +134,17 @@ pub(crate) const TEMPORARY: &[&str] = &[
 ];
 
 /// The name of a deleted resource becomes free after a short time.
-pub(super) const RECENTLY_DELETED: &[&str] = &["seconds after deleting", "deletedrecently"];
+pub const RECENTLY_DELETED: &[&str] = &["seconds after deleting", "deletedrecently"];
 
 /// The name of a deleted table bucket stays blocked for about ten minutes, which is longer than any retry window.
-pub(crate) const BLOCKED_AFTER_DELETE: &[&str] = &["transitional state because of a previous deletion"];
+pub const BLOCKED_AFTER_DELETE: &[&str] = &["transitional state because of a previous deletion"];
 
 /// OpenSearch rejected a service's request. A data access policy or an index takes up to a minute to come into effect;
 /// for the index, see aws/modern-data-architecture-accelerator#33.
-pub(super) const OPENSEARCH_NOT_PROPAGATED: &[&str] = &["security_exception", "error message: no such index"];
+pub const OPENSEARCH_NOT_PROPAGATED: &[&str] = &["security_exception", "error message: no such index"];
 
 /// The service tested its access to a bucket, topic, stream or function, whose policy may be too new to be in effect.
-pub(super) const POLICY_NOT_PROPAGATED: &[&str] = &[
+pub const POLICY_NOT_PROPAGATED: &[&str] = &[
     "incorrect s3 bucket policy",
     "insufficient delivery policy",
     "insufficient permissions to access s3 bucket",
@@ -159,13 +159,13 @@ pub(super) const POLICY_NOT_PROPAGATED: &[&str] = &[
 ];
 
 /// The subjects of a rejection that a recent write to IAM can explain.
-pub(super) const IAM_SUBJECTS: &[&str] = &["role", "principal", "permission", "instance profile", "instanceprofile"];
+pub const IAM_SUBJECTS: &[&str] = &["role", "principal", "permission", "instance profile", "instanceprofile"];
 
 /// The SQS and ECR messages for a policy with an unknown principal.
-pub(super) const UNKNOWN_PRINCIPALS: &[&str] = &["invalid value for the parameter policy", "invalid repository policy"];
+pub const UNKNOWN_PRINCIPALS: &[&str] = &["invalid value for the parameter policy", "invalid repository policy"];
 
 /// A resource that the request refers to is unknown or not ready.
-pub(super) const NOT_SEEN_YET: &[&str] = &[
+pub const NOT_SEEN_YET: &[&str] = &[
     "does not exist",
     "doesn't exist",
     "not found",
@@ -191,7 +191,7 @@ pub(super) const NOT_SEEN_YET: &[&str] = &[
 ];
 
 /// Another resource depends on the one to delete.
-pub(super) const STILL_IN_USE: &[&str] = &[
+pub const STILL_IN_USE: &[&str] = &[
     "dependenc",
     "dependent",
     "non-deleted",
@@ -211,7 +211,7 @@ pub(super) const STILL_IN_USE: &[&str] = &[
 ];
 
 /// A name, range or slot belongs to a resource that is being deleted.
-pub(super) const STILL_TAKEN: &[&str] = &[
+pub const STILL_TAKEN: &[&str] = &[
     "already exists",
     "already associated",
     "already attached",
@@ -225,7 +225,7 @@ pub(super) const STILL_TAKEN: &[&str] = &[
 ];
 
 /// A policy denied the request, under any error code.
-pub(crate) const DENIALS: &[&str] = &[
+pub const DENIALS: &[&str] = &[
     "not authorized to perform",
     "accessdenied",
     "access denied",
@@ -235,19 +235,19 @@ pub(crate) const DENIALS: &[&str] = &[
 ];
 
 /// The credentials were rejected before any policy applied.
-pub(crate) const INVALID_TOKEN: &[&str] = &["security token included in the request", "invalid security token"];
+pub const INVALID_TOKEN: &[&str] = &["security token included in the request", "invalid security token"];
 
 /// A limit of the account, as opposed to one on the size of a resource.
-pub(crate) const QUOTA_REACHED: &[&str] = &["quota", "maximum number of"];
+pub const QUOTA_REACHED: &[&str] = &["quota", "maximum number of"];
 
 /// A policy denied the request explicitly.
-pub(crate) const EXPLICIT_DENIALS: &[&str] = &["explicit deny"];
+pub const EXPLICIT_DENIALS: &[&str] = &["explicit deny"];
 
 /// The message for a desired state that violates the schema.
-pub(crate) const INVALID_MODEL: &[&str] = &["model validation failed"];
+pub const INVALID_MODEL: &[&str] = &["model validation failed"];
 
 /// Phrases by which handlers reject a change that needs a replacement, under any error code.
-pub(crate) const NOT_UPDATABLE: &[&str] = &[
+pub const NOT_UPDATABLE: &[&str] = &[
     "not updatable",
     "not updateable",
     "not be updated",
@@ -271,20 +271,20 @@ pub(crate) const NOT_UPDATABLE: &[&str] = &[
 ];
 
 /// Parts of many messages, whose words may also be the names of properties.
-pub(crate) const BOILERPLATE: &[&str] =
+pub const BOILERPLATE: &[&str] =
     &["resource of type", "with identifier", "with parameters provided", "status code", "service:", "request id"];
 
 /// The message names the properties that an update can change, rather than one that it rejects.
-pub(crate) const LISTS_UPDATABLE: &[&str] = &["other than", "can be updated", "can be modified"];
+pub const LISTS_UPDATABLE: &[&str] = &["other than", "can be updated", "can be modified"];
 
 /// Whether the message reports a condition that may be over by the next call.
-pub(crate) fn may_pass(message: &str) -> bool {
+pub fn may_pass(message: &str) -> bool {
     let conditions = [THROTTLED, UNAVAILABLE, CONNECTION_FAILED, TEMPORARY, INVALID_TOKEN];
     conditions.into_iter().any(|patterns| contains_any(message, patterns))
 }
 
 /// Whether the message contains any of the lowercase patterns, ignoring case.
-pub(crate) fn contains_any(message: &str, patterns: &[&str]) -> bool {
+pub fn contains_any(message: &str, patterns: &[&str]) -> bool {
     let message = message.to_lowercase();
     patterns.iter().any(|pattern| message.contains(pattern))
 }

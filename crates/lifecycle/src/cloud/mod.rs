@@ -1,6 +1,6 @@
-//! The Cloud Control client. Every wait is bounded and cancelable.
+//! The operations of Cloud Control that the lifecycle needs, and their errors.
 //!
-//! `lifecycle` is generic over [`CloudControl`]. [`client`] implements it for AWS; tests use fakes.
+//! The crate `aws` implements [`CloudControl`], and the tests have a fake.
 
 use std::fmt;
 use std::time::Duration;
@@ -12,47 +12,25 @@ use tokio::time::Instant;
 use crate::diagnostics::redact::Secrets;
 use crate::state::outline::Outline;
 use ending::Ending;
-use tracking::{Receipt, RecordedCreate};
+use receipt::{Receipt, RecordedCreate};
 
-pub(crate) use create::ownership::is_generated;
-pub use deadline::DEFAULT_DEADLINE;
-pub(crate) use deadline::UNBOUNDED;
 pub use error::{CloudError, CloudErrorKind, CreateFailure, UpdateFailure};
 
-mod adopt;
-pub mod api;
-mod attempt;
-pub mod awaiter;
-pub mod backoff;
 pub mod classify;
-pub mod client;
-mod codes;
-mod create;
-mod deadline;
-mod delete;
-pub(crate) mod ending;
+pub mod codes;
+pub mod common_codes;
+pub mod denial;
+pub mod ending;
 pub mod error;
 pub mod event;
-pub mod failure;
-mod lookalike;
-pub(crate) mod message_patterns;
-pub mod model;
-pub mod notices;
-mod outcome;
-mod polling;
-mod progress;
-mod read_back;
-pub mod retry;
-mod run;
-mod salvage;
-pub mod sdk;
+pub mod message_patterns;
+pub mod receipt;
 pub mod status;
-pub mod tap;
-pub mod tracking;
-mod wind_down;
 
-/// The Cloud Control client of a configured provider.
-pub(crate) type AwsCloud = client::Client<tap::Tapped<sdk::SdkApi>>;
+/// The timeout of a read, and of a handler whose schema specifies none.
+pub const DEFAULT_DEADLINE: Duration = Duration::from_secs(2 * 60 * 60);
+/// The [`Operation::deadline`] of a mutation without a custom timeout.
+pub const UNBOUNDED: Duration = Duration::MAX;
 
 /// A resource model under CloudFormation names.
 pub type Model = Json;
@@ -95,7 +73,7 @@ impl fmt::Debug for Created {
 }
 
 /// A `Debug` placeholder for documents, which contain plaintext secrets.
-struct Redacted;
+pub struct Redacted;
 
 impl fmt::Debug for Redacted {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -162,7 +140,7 @@ pub trait CloudControl: Send + Sync {
 
     /// Deletes the resource. Deleting a missing resource succeeds.
     ///
-    /// [`client::Client`] warns and succeeds without deleting if the state still needs the resource or never owned it.
+    /// The real client warns and succeeds without deleting if the state still needs the resource or never owned it.
     ///
     /// # Errors
     ///
@@ -177,7 +155,7 @@ pub trait CloudControl: Send + Sync {
     /// Shows a warning on the resource in the engine's display.
     fn warn(&self, urn: &str, message: &str) -> impl Future<Output = ()> + Send;
 
-    /// Like [`Self::warn`], but [`client::Client`] shows each message at most once per run.
+    /// Like [`Self::warn`], but the real client shows each message at most once per run.
     fn warn_once(&self, urn: &str, message: &str) -> impl Future<Output = ()> + Send {
         self.warn(urn, message)
     }
@@ -186,6 +164,9 @@ pub trait CloudControl: Send + Sync {
     fn inform(&self, _urn: &str, _message: &str) -> impl Future<Output = ()> + Send {
         std::future::ready(())
     }
+
+    /// Receives the secrets that an update has found in its reads, which a log of the calls must not show.
+    fn conceal(&self, secrets: &Secrets);
 
     /// Sends a debug message to the engine.
     fn debug(&self, _urn: &str, _message: &str) -> impl Future<Output = ()> + Send {

@@ -6,8 +6,8 @@
 //! A request whose response was lost may also have been accepted. The code does not matter then: a journaled create is
 //! resumed by its client token, an update is recorded as interrupted, and a delete can be repeated.
 
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::{CloudError, CloudErrorKind};
+use crate::cloud::classify::ErrorClass;
+use crate::cloud::{CloudError, CloudErrorKind};
 use crate::model::requests::Code;
 
 /// Returns the gRPC code for an error.

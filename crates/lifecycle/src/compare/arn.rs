@@ -26,7 +26,7 @@ pub(super) fn is_name_and_arn(one: &str, other: &str) -> bool {
 }
 
 /// Whether the string is the name or the ARN of a KMS alias.
-pub(crate) fn is_key_alias(text: &str) -> bool {
+pub fn is_key_alias(text: &str) -> bool {
     text.starts_with("alias/") || (is_arn(text) && text.contains(":kms:") && text.contains(":alias/"))
 }
 

@@ -90,7 +90,7 @@ fn same_dns_name(one: &str, other: &str) -> bool {
 }
 
 /// Normalizes a domain name. Route 53 returns a wildcard as its octal escape.
-pub(crate) fn undotted(name: &str) -> String {
+pub fn undotted(name: &str) -> String {
     name.strip_suffix('.').filter(|rest| !rest.is_empty()).unwrap_or(name).replace("\\052", "*")
 }
 

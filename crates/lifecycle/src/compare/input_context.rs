@@ -103,7 +103,7 @@ impl<'p> At<'p> {
     }
 
     /// Descends to an element that either side may lack.
-    pub(crate) fn elements(&self, first: Option<usize>, second: Option<usize>) -> At<'_> {
+    pub fn elements(&self, first: Option<usize>, second: Option<usize>) -> At<'_> {
         At {
             first: first.map_or(InputPath::NOWHERE, |index| self.first.index(index)),
             second: second.map_or(InputPath::NOWHERE, |index| self.second.index(index)),

@@ -7,10 +7,10 @@
 pub mod arn;
 mod bipartite;
 mod candidates;
-pub(crate) mod choices;
+pub mod choices;
 pub mod defaults;
 pub mod document;
-pub(crate) mod encodings;
+pub mod encodings;
 pub mod equivalence;
 pub mod hints;
 pub mod input_context;
@@ -31,7 +31,7 @@ use input_context::{At, InputPath};
 use sieve::Sieve;
 
 pub use defaults::is_default;
-pub(crate) use defaults::is_redundant;
+pub use defaults::is_redundant;
 
 /// The role of the second value in a comparison.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -74,7 +74,7 @@ pub enum Secrecy {
 
 /// The unproven matches between an input and a read that a comparison accepts. Each level includes the previous one.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Leniency {
+pub enum Leniency {
     #[default]
     Strict,
     /// Any match of a transform's pattern, also in an edit.
@@ -85,13 +85,13 @@ pub(crate) enum Leniency {
 
 /// The [`Leniency`] for each kind of input. A caller that raises one must warn about the edits that it does not send.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Tolerance {
-    pub(crate) immutable: Leniency,
-    pub(crate) updatable: Leniency,
+pub struct Tolerance {
+    pub immutable: Leniency,
+    pub updatable: Leniency,
 }
 
 impl Tolerance {
-    pub(crate) const GUESSES: Self = Self { immutable: Leniency::Guesses, updatable: Leniency::Guesses };
+    pub const GUESSES: Self = Self { immutable: Leniency::Guesses, updatable: Leniency::Guesses };
 
     fn at(self, place: Place) -> Leniency {
         if place.is_immutable() { self.immutable } else { self.updatable }
@@ -139,7 +139,7 @@ impl Comparison {
         Self { names_match_arns: self.names_match_arns && !changed, ..self }
     }
 
-    pub(crate) fn tolerating(self, tolerance: Tolerance) -> Self {
+    pub fn tolerating(self, tolerance: Tolerance) -> Self {
         Self { tolerance, ..self }
     }
 
@@ -160,7 +160,7 @@ impl Comparison {
     }
 
     /// Whether `live` already shows the edit from `old` to `new`.
-    pub(crate) fn finds_applied(
+    pub fn finds_applied(
         self,
         old: Option<&Value>,
         new: &Value,
@@ -278,7 +278,7 @@ impl Comparison {
     }
 
     /// Whether undoing some of these `partners` makes room for more pairs. No two free elements may match.
-    pub(crate) fn can_pair_more(
+    pub fn can_pair_more(
         &self,
         lists: (&[Item<'_>], &[Item<'_>]),
         partners: &[Option<usize>],
@@ -309,13 +309,13 @@ impl Comparison {
     }
 
     /// Whether the budget has ended a search for partners, so that two lists may match although they did not seem to.
-    pub(crate) fn was_cut_short(&self) -> bool {
+    pub fn was_cut_short(&self) -> bool {
         self.is_cut_short.get()
     }
 }
 
 /// Whether both are absent, or equal apart from secret marks.
-pub(crate) fn is_equal(one: Option<&Value>, other: Option<&Value>) -> bool {
+pub fn is_equal(one: Option<&Value>, other: Option<&Value>) -> bool {
     match one.zip(other) {
         Some((one, other)) => value::equality::equal_ignoring_secrets(one, other),
         None => one.or(other).is_none(),
@@ -323,12 +323,12 @@ pub(crate) fn is_equal(one: Option<&Value>, other: Option<&Value>) -> bool {
 }
 
 /// Whether two inputs, or two reads, mean the same. Secret marks do not count, and no property transform applies.
-pub(crate) fn is_equivalent(one: &Value, other: &Value, place: Place) -> bool {
+pub fn is_equivalent(one: &Value, other: &Value, place: Place) -> bool {
     Comparison::desired(Secrecy::Ignored).matches(one, other, place)
 }
 
 /// Whether `live` has every readable value of `input`. No property transform applies.
-pub(crate) fn satisfies(input: &Value, live: &Value, place: Place) -> bool {
+pub fn satisfies(input: &Value, live: &Value, place: Place) -> bool {
     Comparison::live(Hidden::Assumed).matches(input, live, place)
 }
 
@@ -345,7 +345,7 @@ pub fn visible(items: &[Value], place: Place) -> Vec<Item<'_>> {
 }
 
 /// Whether a read shows only what two inputs share, as it does with `api` for `api:beta` and `api:live`.
-pub(crate) fn differ_in_dropped_qualifier([old, new]: [&Value; 2], live: &Value, place: Place) -> bool {
+pub fn differ_in_dropped_qualifier([old, new]: [&Value; 2], live: &Value, place: Place) -> bool {
     let qualifier = |input: &'_ Value| {
         let rest = input.unsecret().as_str()?.strip_prefix(live.unsecret().as_str()?)?;
         (rest.is_empty() || rest.starts_with(':')).then(|| rest.to_owned())

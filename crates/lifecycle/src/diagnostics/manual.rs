@@ -5,18 +5,18 @@ use std::fmt;
 use super::commands;
 
 /// The name by which the engine finds the plugin, and by which people run it.
-pub(crate) const PROGRAM: &str = "pulumi-resource-aws-native";
+pub const PROGRAM: &str = "pulumi-resource-aws-native";
 
 /// The number of an entry. It displays as the last line of an error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Topic(pub(crate) u16);
+pub struct Topic(pub u16);
 
 macro_rules! topics {
     ($($name:ident = $number:literal,)*) => {
         impl Topic {
-            $(pub(crate) const $name: Self = Self($number);)*
-            #[cfg(test)]
-            pub(crate) const ALL: &[Self] = &[$(Self::$name),*];
+            $(pub const $name: Self = Self($number);)*
+            /// Every entry that an error points to.
+            pub const ALL: &[Self] = &[$(Self::$name),*];
         }
     };
 }
@@ -61,18 +61,18 @@ impl fmt::Display for Topic {
 
 /// The end of an error: a next step if a fact supports one, and the entry with the other cases.
 #[derive(Debug, Clone)]
-pub(crate) struct Advice {
-    pub(crate) step: Option<String>,
-    pub(crate) topic: Topic,
+pub struct Advice {
+    pub step: Option<String>,
+    pub topic: Topic,
 }
 
 impl Topic {
-    pub(crate) fn step(self, step: impl Into<String>) -> Advice {
+    pub fn step(self, step: impl Into<String>) -> Advice {
         Advice { step: Some(step.into()), topic: self }
     }
 
     /// For an error of which only the code is known.
-    pub(crate) fn alone(self) -> Advice {
+    pub fn alone(self) -> Advice {
         Advice { step: None, topic: self }
     }
 }

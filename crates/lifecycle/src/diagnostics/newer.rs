@@ -4,7 +4,7 @@ const SECTION: &str = "see \"Newer types and inputs\" in the manual's generator.
 
 /// The sentence for an unknown type. The package comes before the `ExtensionResource`, because only the package can
 /// take over a deployed resource through an alias.
-pub(crate) fn type_advice() -> String {
+pub fn type_advice() -> String {
     format!(
         "A type that is newer than this provider needs a newer release, a package from `pulumi package add`, or for a \
          new resource an ExtensionResource; {SECTION}"
@@ -12,6 +12,6 @@ pub(crate) fn type_advice() -> String {
 }
 
 /// What follows the reason of a resource's first unknown input.
-pub(crate) fn input_advice() -> String {
+pub fn input_advice() -> String {
     format!(" (if it is newer than this provider, {SECTION})")
 }

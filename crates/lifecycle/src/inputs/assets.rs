@@ -18,7 +18,7 @@ const USE_S3: &str = "upload it with the resource aws-native:s3:BucketObject, an
 type ReadFile = fn(&str, u64) -> io::Result<Vec<u8>>;
 
 /// Inlines every asset, and returns a failure for each asset or archive that cannot be inlined.
-pub(crate) fn inline(inputs: &mut Map, read_file: ReadFile) -> Vec<CheckFailure> {
+pub fn inline(inputs: &mut Map, read_file: ReadFile) -> Vec<CheckFailure> {
     let mut inliner = Inliner { read_file, path: PropertyPath::default(), failures: Vec::new() };
     inputs.iter_mut().for_each(|(name, value)| inliner.visit_child(name.as_str(), value));
     inliner.failures

@@ -3,14 +3,14 @@
 use metadata::view::Resource;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Container {
+pub enum Container {
     Bucket,
     Repository,
 }
 
 impl Container {
     /// Matches the token, because an extension resource or a package of the same type has no such feature.
-    pub(crate) fn of(resource: Resource) -> Option<Self> {
+    pub fn of(resource: Resource) -> Option<Self> {
         match resource.token() {
             "aws-native:s3:Bucket" => Some(Self::Bucket),
             "aws-native:ecr:Repository" => Some(Self::Repository),
@@ -19,14 +19,14 @@ impl Container {
     }
 
     /// The boolean input that requests it.
-    pub(crate) const fn input(self) -> &'static str {
+    pub const fn input(self) -> &'static str {
         match self {
             Self::Bucket => "forceDestroy",
             Self::Repository => "emptyOnDelete",
         }
     }
 
-    pub(crate) fn contents(self) -> &'static str {
+    pub fn contents(self) -> &'static str {
         match self {
             Self::Bucket => "all of its objects and their versions",
             Self::Repository => "all of its images",
@@ -34,7 +34,7 @@ impl Container {
     }
 
     /// Whether a failed delete has no other cause than the contents.
-    pub(crate) fn is_not_empty(self, message: &str) -> bool {
+    pub fn is_not_empty(self, message: &str) -> bool {
         message.contains(match self {
             Self::Bucket => "is not empty",
             Self::Repository => "still contains images",

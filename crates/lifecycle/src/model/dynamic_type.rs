@@ -15,7 +15,7 @@ type Content = (&'static str, &'static [u32]);
 static RECORDS: Mutex<BTreeMap<Content, &'static Record>> = Mutex::new(BTreeMap::new());
 
 /// Returns the view of a model whose properties are sorted by name.
-pub(crate) fn intern(model: &model::Resource) -> Result<Resource, Failure> {
+pub fn intern(model: &model::Resource) -> Result<Resource, Failure> {
     let encoded = metadata::encode(model).map_err(|error| Failure::invalid_argument(error.to_string()))?;
     let mut records = RECORDS.lock().unwrap_or_else(PoisonError::into_inner);
     let known: &BTreeMap<(&str, &[u32]), _> = &records;

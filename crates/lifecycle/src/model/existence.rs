@@ -8,7 +8,7 @@ include!(concat!(env!("OUT_DIR"), "/existence.rs"));
 
 /// What is lost with a resource, which decides what the data guard refuses by default. The YAML file has the rules.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Class {
+pub enum Class {
     /// Records, files, messages, backups or key material.
     Store,
     /// An identity, such as a user, a key pair or an address, or logs.
@@ -19,38 +19,38 @@ pub(crate) enum Class {
 
 /// A call that returns a resource's unique id or creation time. The YAML file explains the fields.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct StampCall {
+pub struct StampCall {
     cfn_type: &'static str,
-    pub(crate) service: &'static str,
-    pub(crate) request: StampRequest,
-    pub(crate) result: &'static str,
+    pub service: &'static str,
+    pub request: StampRequest,
+    pub result: &'static str,
 }
 
 /// The request of a [`StampCall`]. In `body` and `path`, `$ID` stands for the resource's identifier.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum StampRequest {
+pub enum StampRequest {
     Json { target: &'static str, version: &'static str, body: &'static str },
     Get { action: &'static str, path: &'static str },
 }
 
 impl StampCall {
-    pub(crate) fn of(cfn_type: &str) -> Option<Self> {
+    pub fn of(cfn_type: &str) -> Option<Self> {
         STAMP_CALLS.into_iter().find(|call| call.cfn_type == cfn_type)
     }
 
-    #[cfg(test)]
-    pub(crate) fn services() -> impl Iterator<Item = &'static str> {
+    /// The services that the calls go to.
+    pub fn services() -> impl Iterator<Item = &'static str> {
         STAMP_CALLS.into_iter().map(|call| call.service)
     }
 }
 
 /// Whether resources of the type belong to no region.
-pub(crate) fn is_global(cfn_type: &str) -> bool {
+pub fn is_global(cfn_type: &str) -> bool {
     lists_type_or_service(GLOBAL, cfn_type)
 }
 
 /// Whether several accounts of an organization can manage a resource of the type.
-pub(crate) fn is_organization_wide(cfn_type: &str) -> bool {
+pub fn is_organization_wide(cfn_type: &str) -> bool {
     lists_type_or_service(ORGANIZATION_WIDE, cfn_type)
 }
 
@@ -60,12 +60,12 @@ fn lists_type_or_service(entries: &[&str], cfn_type: &str) -> bool {
 }
 
 /// Whether resources of the type hold something that a replacement does not get.
-pub(crate) fn is_stateful(cfn_type: &str) -> bool {
+pub fn is_stateful(cfn_type: &str) -> bool {
     class_of_type(cfn_type).is_some()
 }
 
 /// The class of a type's resources, some of which may have no [`class`].
-pub(crate) fn class_of_type(cfn_type: &str) -> Option<Class> {
+pub fn class_of_type(cfn_type: &str) -> Option<Class> {
     let index = STATEFUL.binary_search_by_key(&cfn_type, |(name, _)| name).ok()?;
     STATEFUL.get(index).map(|(_, class)| *class)
 }
@@ -77,7 +77,7 @@ pub(crate) fn class_of_type(cfn_type: &str) -> Option<Class> {
 ///
 /// No other property counts. A knowledge base's data source holds data even with `dataDeletionPolicy: RETAIN`, and so
 /// does a harness with any kind of memory, because their deletes can remove data elsewhere.
-pub(crate) fn class(cfn_type: &str, inputs: &Map) -> Option<Class> {
+pub fn class(cfn_type: &str, inputs: &Map) -> Option<Class> {
     let class = class_of_type(cfn_type)?;
     let is_set = |property: &str| {
         let mut values = inputs.iter().filter(|(name, _)| name.eq_ignore_ascii_case(property));
@@ -88,17 +88,17 @@ pub(crate) fn class(cfn_type: &str, inputs: &Map) -> Option<Class> {
 }
 
 /// Whether the resource has a [`class`].
-pub(crate) fn holds_data(cfn_type: &str, inputs: &Map) -> bool {
+pub fn holds_data(cfn_type: &str, inputs: &Map) -> bool {
     class(cfn_type, inputs).is_some()
 }
 
 /// Whether AWS deletes a resource of the type only when it is empty.
-pub(crate) fn must_be_empty(cfn_type: &str) -> bool {
+pub fn must_be_empty(cfn_type: &str) -> bool {
     MUST_BE_EMPTY.contains(&cfn_type)
 }
 
 /// The output whose value makes AWS reject the resource's delete.
-pub(crate) fn deletion_protection(outputs: &Map) -> Option<&'static str> {
+pub fn deletion_protection(outputs: &Map) -> Option<&'static str> {
     let protects = |name: &str, pattern: &str| {
         outputs.get(name).is_some_and(|output| pattern.parse().is_ok_and(|pattern| matches(output, &pattern)))
     };
@@ -117,7 +117,7 @@ fn matches(value: &Value, pattern: &Json) -> bool {
 }
 
 /// The identifier that AWS derives from the name in `desired`. `variables` has the account, region, partition and domain.
-pub(crate) fn derived_identifier(cfn_type: &str, desired: &Json, variables: &[(&str, &str)]) -> Option<String> {
+pub fn derived_identifier(cfn_type: &str, desired: &Json, variables: &[(&str, &str)]) -> Option<String> {
     let (_, format) = DERIVED_IDENTIFIERS.into_iter().find(|(name, _)| *name == cfn_type)?;
     let mut pieces = format.split('{');
     let mut identifier = pieces.next()?.to_owned();
@@ -132,7 +132,7 @@ pub(crate) fn derived_identifier(cfn_type: &str, desired: &Json, variables: &[(&
 }
 
 /// The identifier's part that may be a name or an ARN: the format of the ARN up to the name, and the property.
-pub(crate) fn name_or_arn_part(cfn_type: &str) -> Option<(&'static str, &'static str)> {
+pub fn name_or_arn_part(cfn_type: &str) -> Option<(&'static str, &'static str)> {
     let (_, format) = NAME_OR_ARN_PARTS.into_iter().find(|(name, _)| *name == cfn_type)?;
     format.strip_suffix('}')?.rsplit_once('{')
 }

@@ -4,38 +4,38 @@ use value::{PropertyPath, Segment, Value};
 
 /// The paths that select something. As in the engine, an invalid or empty path has no effect.
 #[derive(Debug, Default)]
-pub(crate) struct IgnoreChanges(Vec<PropertyPath>);
+pub struct IgnoreChanges(Vec<PropertyPath>);
 
 impl IgnoreChanges {
-    pub(crate) fn parse(paths: &[String]) -> Self {
+    pub fn parse(paths: &[String]) -> Self {
         Self(paths.iter().filter_map(|path| PropertyPath::parse(path).ok()).filter(|path| !path.is_empty()).collect())
     }
 
-    pub(crate) fn paths(&self) -> &[PropertyPath] {
+    pub fn paths(&self) -> &[PropertyPath] {
         &self.0
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Whether the value at `path`, one around it or one inside it is ignored.
-    pub(crate) fn overlaps(&self, path: &PropertyPath) -> bool {
+    pub fn overlaps(&self, path: &PropertyPath) -> bool {
         self.0.iter().any(|ignored| ignored.contains(path) || path.contains(ignored))
     }
 
     /// [`Self::overlaps`] for a path of property names with `/` between them.
-    pub(crate) fn overlaps_property(&self, names: &str) -> bool {
+    pub fn overlaps_property(&self, names: &str) -> bool {
         self.overlaps(&names.split('/').map(Segment::from).collect())
     }
 
     /// Whether a top-level property is ignored as a whole.
-    pub(crate) fn covers(&self, name: &str) -> bool {
+    pub fn covers(&self, name: &str) -> bool {
         self.covers_value(&PropertyPath::new().join(name), None)
     }
 
     /// Whether `path` is ignored as a whole, or else every part of its value is.
-    pub(crate) fn covers_value(&self, path: &PropertyPath, value: Option<&Value>) -> bool {
+    pub fn covers_value(&self, path: &PropertyPath, value: Option<&Value>) -> bool {
         let covers_parts = || match value.map(Value::unsecret) {
             Some(Value::Object(members)) if !members.is_empty() => {
                 members.iter().all(|(name, member)| self.covers_value(&path.join(name.as_str()), Some(member)))
@@ -49,7 +49,7 @@ impl IgnoreChanges {
     }
 
     /// Whether `name[*]` is listed.
-    pub(crate) fn lists_entries_of(&self, name: &str) -> bool {
+    pub fn lists_entries_of(&self, name: &str) -> bool {
         self.0.contains(&PropertyPath::new().join(name).join("*"))
     }
 }

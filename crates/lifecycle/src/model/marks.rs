@@ -202,7 +202,7 @@ pub struct Cursor {
 
 /// The distance of a value from the nearest declared property.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Level {
+pub enum Level {
     Root,
     TopProperty,
     NestedProperty,
@@ -248,16 +248,16 @@ impl Cursor {
         Self { level: Level::Inner, is_in_collection: true, ..self.enter("*") }
     }
 
-    pub(crate) fn level(self) -> Level {
+    pub fn level(self) -> Level {
         self.level
     }
 
     /// Whether the value is a whole property, rather than a part of its list or map.
-    pub(crate) fn is_property(self) -> bool {
+    pub fn is_property(self) -> bool {
         matches!(self.level, Level::TopProperty | Level::NestedProperty)
     }
 
-    pub(crate) fn is_in_collection(self) -> bool {
+    pub fn is_in_collection(self) -> bool {
         self.is_in_collection
     }
 

@@ -51,14 +51,14 @@ const NOT_DOCUMENTS: [&str; 33] = [
 ];
 
 /// Removes the nulls that mean "unset", also inside secrets. Emptied containers stay, to match stored inputs.
-pub(crate) fn remove_unset(resource: Resource, inputs: &mut Map) {
+pub fn remove_unset(resource: Resource, inputs: &mut Map) {
     if inputs.values().any(has_null) {
         UnsetRemover { resource, has_cfn_names: false }.members(inputs, resource.properties());
     }
 }
 
 /// [`remove_unset`] for properties under their CloudFormation names. Without a type, no null is known to be data.
-pub(crate) fn remove_unset_cfn(resource: Option<Resource>, properties: &mut Map) {
+pub fn remove_unset_cfn(resource: Option<Resource>, properties: &mut Map) {
     match resource {
         Some(resource) => UnsetRemover { resource, has_cfn_names: true }.members(properties, resource.properties()),
         None => remove_all(properties),
@@ -66,18 +66,18 @@ pub(crate) fn remove_unset_cfn(resource: Option<Resource>, properties: &mut Map)
 }
 
 /// Removes every null.
-pub(crate) fn remove_all(members: &mut Map) {
+pub fn remove_all(members: &mut Map) {
     members.retain(|_, value| !is_null(value));
     members.values_mut().for_each(remove_inside);
 }
 
 /// Removes every null inside a value.
-pub(crate) fn remove_inside(value: &mut Value) {
+pub fn remove_inside(value: &mut Value) {
     remove_null_children(value);
     value.each_child_mut(remove_inside);
 }
 
-pub(crate) fn has_null(value: &Value) -> bool {
+pub fn has_null(value: &Value) -> bool {
     value.any(&Value::is_null)
 }
 

@@ -105,12 +105,12 @@ impl Entries {
     }
 
     /// Whether a null entry differs from an absent one.
-    pub(crate) fn admits_null(self) -> bool {
+    pub fn admits_null(self) -> bool {
         matches!(self.ty, Type::Any)
     }
 
     /// Looks up an entry. A null counts only where it is data.
-    pub(crate) fn get<'v>(self, members: &'v Map, key: &str) -> Option<&'v Value> {
+    pub fn get<'v>(self, members: &'v Map, key: &str) -> Option<&'v Value> {
         members.get(key).filter(|value| self.admits_null() || !value.is_null())
     }
 }
@@ -143,24 +143,24 @@ impl Place {
     }
 
     /// Whether this is an entry or element of free-form JSON, where null differs from absent.
-    pub(crate) fn admits_null(self) -> bool {
+    pub fn admits_null(self) -> bool {
         matches!(self.ty, Type::Any) && self.name.is_none()
     }
 
     /// Whether `input` is the `{}` that the Go provider's import prints for a document whose content it cannot hold.
-    pub(crate) fn is_opaque_document(self, input: &Value) -> bool {
+    pub fn is_opaque_document(self, input: &Value) -> bool {
         let is_opaque = |ty: Type| matches!(ty, Type::Object(object) if object.properties().is_empty());
         input.unsecret().as_object().is_some_and(Map::is_empty)
             && (is_opaque(self.ty) || matches!(self.ty, Type::Union(arms) if arms.iter().any(is_opaque)))
     }
 
     /// Whether this is a map whose entries have declared properties.
-    pub(crate) fn is_map_of_objects(self) -> bool {
+    pub fn is_map_of_objects(self) -> bool {
         matches!(self.ty, Type::Map(entry) if matches!(entry.get(), Type::Object(_)))
     }
 
     /// Whether this is the resource's tags property, or a nested one that is named like it.
-    pub(crate) fn holds_tags(self) -> bool {
+    pub fn holds_tags(self) -> bool {
         self.tags.is_some() || self.name.is_some_and(|name| name == "tags" || name.ends_with("Tags"))
     }
 
@@ -223,12 +223,12 @@ impl Place {
     }
 
     /// Whether changing a value here requires a replacement.
-    pub(crate) fn is_immutable(self) -> bool {
+    pub fn is_immutable(self) -> bool {
         self.marks.covered(Mark::CreateOnly) || !self.marks.updatable()
     }
 
     /// Whether a value here is create-only or read-only.
-    pub(crate) fn is_fixed(self) -> bool {
+    pub fn is_fixed(self) -> bool {
         self.marks.covered(Mark::CreateOnly) || self.marks.covered(Mark::ReadOnly)
     }
 
@@ -242,19 +242,19 @@ impl Place {
 
     /// Whether keys may be CloudFormation or SDK names, because this is a union with an untyped arm, which comes first or
     /// stands beside an arm with declared properties.
-    pub(crate) fn accepts_cfn_names(self) -> bool {
+    pub fn accepts_cfn_names(self) -> bool {
         let Type::Union(arms) = self.ty else { return false };
         let untyped = arms.iter().position(|arm| matches!(arm, Type::Any));
         untyped.is_some_and(|position| position == 0 || arms.iter().any(holds_objects))
     }
 
     /// Whether a string here is an IP address or block, judging by the name of its property or list.
-    pub(crate) fn holds_addresses(self) -> bool {
+    pub fn holds_addresses(self) -> bool {
         self.marks.is_address || (matches!(self.ty, Type::String) && self.name.is_some_and(is_address_name))
     }
 
     /// Whether the property is a description, which services store as it is written.
-    pub(crate) fn is_description(self) -> bool {
+    pub fn is_description(self) -> bool {
         self.name.is_some_and(|name| name == "description" || name.ends_with("Description"))
     }
 
@@ -284,7 +284,7 @@ impl Place {
     }
 
     /// Whether `value` contains anything create-only or read-only, which no patch may remove.
-    pub(crate) fn holds_fixed_value(self, value: &Value) -> bool {
+    pub fn holds_fixed_value(self, value: &Value) -> bool {
         self.touches(value, Mark::CreateOnly) || self.touches(value, Mark::ReadOnly)
     }
 
@@ -301,7 +301,7 @@ impl Place {
 
 impl Shape {
     /// Returns the place of a child. Arrays ignore `name`.
-    pub(crate) fn part(self, name: &str) -> Option<Place> {
+    pub fn part(self, name: &str) -> Option<Place> {
         match self {
             Self::Declared(object) => Some(object.member(name).1),
             Self::Entries(entries) => Some(entries.entry(name)),
@@ -339,17 +339,17 @@ pub fn present(value: Option<&Value>) -> Option<&Value> {
 }
 
 /// The property or map entry `name`, also of a secret. A null counts as absent.
-pub(crate) fn member<'v>(parent: Option<&'v Value>, name: &str) -> Option<&'v Value> {
+pub fn member<'v>(parent: Option<&'v Value>, name: &str) -> Option<&'v Value> {
     present(parent?.unsecret().get(name))
 }
 
 /// The elements of a list, also of a secret one. Any other value has none.
-pub(crate) fn items(list: Option<&Value>) -> &[Value] {
+pub fn items(list: Option<&Value>) -> &[Value] {
     list.and_then(|list| list.unsecret().as_array()).unwrap_or_default()
 }
 
 /// The value under any number of secret marks.
-pub(crate) fn unsecret_mut(mut value: &mut Value) -> &mut Value {
+pub fn unsecret_mut(mut value: &mut Value) -> &mut Value {
     while let Value::Secret(inner) = value {
         value = inner;
     }
@@ -357,7 +357,7 @@ pub(crate) fn unsecret_mut(mut value: &mut Value) -> &mut Value {
 }
 
 /// A copy without secret marks at any depth.
-pub(crate) fn revealed(members: &Map) -> Map {
+pub fn revealed(members: &Map) -> Map {
     fn reveal(value: &mut Value) {
         *value = std::mem::take(value).into_unsecret();
         value.each_child_mut(reveal);

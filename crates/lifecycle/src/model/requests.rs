@@ -33,7 +33,7 @@ pub enum Failure {
 }
 
 impl Failure {
-    pub(crate) fn invalid_argument(message: impl Into<String>) -> Self {
+    pub fn invalid_argument(message: impl Into<String>) -> Self {
         Self::Refused { code: Code::InvalidArgument, message: message.into() }
     }
 }
@@ -188,12 +188,12 @@ pub enum FailureKind {
 
 impl CheckFailure {
     /// A failure of the kind [`FailureKind::Invalid`].
-    pub(crate) fn invalid(property: impl Into<String>, reason: impl Into<String>) -> Self {
+    pub fn invalid(property: impl Into<String>, reason: impl Into<String>) -> Self {
         Self { property: property.into(), reason: reason.into(), kind: FailureKind::Invalid }
     }
 
     /// Proposes `name` in place of an unknown input.
-    pub(crate) fn suggest(&mut self, name: &str) {
+    pub fn suggest(&mut self, name: &str) {
         self.reason += &format!("; did you mean {name:?}?");
         self.kind = FailureKind::Unknown { has_suggestion: true };
     }

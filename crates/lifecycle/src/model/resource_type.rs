@@ -17,7 +17,7 @@ pub struct ResourceType {
 
 impl ResourceType {
     /// Whether a foreign entry in one of the type's shared lists is drift.
-    pub(crate) fn has_exclusive_lists(self) -> bool {
+    pub fn has_exclusive_lists(self) -> bool {
         self.settings.exclusive_lists.contains(&self.cfn_type())
     }
 }
@@ -38,11 +38,11 @@ impl Deref for ResourceType {
 }
 
 /// Whether a type token is that of an `ExtensionResource`.
-pub(crate) fn is_extension(token: &str) -> bool {
+pub fn is_extension(token: &str) -> bool {
     token.ends_with(":ExtensionResource")
 }
 
 /// Whether a type token is that of a generated type of this package, which the built-in tables cover.
-pub(crate) fn is_built_in(token: &str) -> bool {
+pub fn is_built_in(token: &str) -> bool {
     token.starts_with("aws-native:") && !is_extension(token)
 }

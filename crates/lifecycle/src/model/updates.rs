@@ -8,7 +8,7 @@ use super::place::{Object, Place, lookup};
 
 /// A row of any table. Paths use CloudFormation names, as in `Rules/*/Name`.
 #[derive(Debug)]
-pub(crate) struct Row {
+pub struct Row {
     cfn_type: &'static str,
     pub paths: &'static [&'static str],
     pub when: Option<&'static str>,
@@ -41,7 +41,7 @@ pub(crate) struct Row {
 
 /// A kind of change to which a row is limited.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Only {
+pub enum Only {
     /// The resource has no value so far.
     First,
     Removal,
@@ -51,12 +51,12 @@ pub(crate) enum Only {
 
 impl Row {
     /// Whether this is the row's `value`, or the row names none.
-    pub(crate) fn selects(&self, json: &Json) -> bool {
+    pub fn selects(&self, json: &Json) -> bool {
         self.value.is_none_or(|text| text.parse::<Json>().is_ok_and(|value| value == *json))
     }
 
     /// Whether the inputs give the property `when` one of the values in `is`, or the row has no condition.
-    pub(crate) fn applies_to(&self, resource: Resource, inputs: &Map) -> bool {
+    pub fn applies_to(&self, resource: Resource, inputs: &Map) -> bool {
         self.when.is_none_or(|when| {
             match resolve(resource, when).and_then(|when| lookup(inputs, &when.path)).map(Value::unsecret) {
                 Some(Value::String(text)) => self.is.iter().any(|value| value.eq_ignore_ascii_case(text)),
@@ -71,23 +71,23 @@ impl Row {
 include!(concat!(env!("OUT_DIR"), "/updates.rs"));
 
 /// The rows of a table for one type.
-pub(crate) fn rows(table: &'static [Row], resource: Resource) -> impl Iterator<Item = &'static Row> {
+pub fn rows(table: &'static [Row], resource: Resource) -> impl Iterator<Item = &'static Row> {
     table.iter().filter(move |row| row.cfn_type == resource.cfn_type())
 }
 
 /// The paths of a table for one type, with their rows.
-pub(crate) fn targets(table: &'static [Row], resource: Resource) -> impl Iterator<Item = (&'static Row, Target)> {
+pub fn targets(table: &'static [Row], resource: Resource) -> impl Iterator<Item = (&'static Row, Target)> {
     rows(table, resource)
         .flat_map(move |row| row.paths.iter().filter_map(move |path| Some((row, resolve(resource, path)?))))
 }
 
 /// Whether a write-only input with this CloudFormation name only controls how a request runs.
-pub(crate) fn is_request_option(cfn_name: &str) -> bool {
+pub fn is_request_option(cfn_name: &str) -> bool {
     REQUEST_OPTIONS.iter().any(|pattern| matches_name(pattern, cfn_name))
 }
 
 /// Whether a value with this SDK name protects the resource or its data.
-pub(crate) fn protects(name: &str) -> bool {
+pub fn protects(name: &str) -> bool {
     let starts = |word: &str| name.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word));
     PROTECTIVE.iter().any(|word| name.contains(word) || starts(word))
 }
@@ -97,7 +97,7 @@ fn matches_name(pattern: &str, name: &str) -> bool {
 }
 
 /// The property that a row's path names.
-pub(crate) struct Target {
+pub struct Target {
     /// The path with SDK names.
     pub path: String,
     pub property: Property,
@@ -105,7 +105,7 @@ pub(crate) struct Target {
 }
 
 /// Resolves a row's path. Returns `None` if this version of the type lacks it.
-pub(crate) fn resolve(resource: Resource, path: &str) -> Option<Target> {
+pub fn resolve(resource: Resource, path: &str) -> Option<Target> {
     let mut segments = path.split('/');
     let mut property = resource.properties().get_cfn(segments.next()?)?;
     let (mut path, mut place) = (property.name().to_owned(), Object::of(resource).place(property));

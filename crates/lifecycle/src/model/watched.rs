@@ -2,25 +2,25 @@
 
 use metadata::view::Type;
 
-const TABLE: &str = include_str!("../../../cf-schemas/semantics/omitted.tsv");
+const TABLE: &str = include_str!("../../../../cf-schemas/semantics/omitted.tsv");
 
 /// The kind of a row. The table explains each.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub enum Kind {
     Watch,
     Quiet,
     Member,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Row {
-    pub(crate) kind: Kind,
+pub struct Row {
+    pub kind: Kind,
     cfn_type: &'static str,
     /// CloudFormation names, which differ from the SDK's only in case.
-    pub(crate) path: &'static str,
+    pub path: &'static str,
 }
 
-pub(crate) fn of(cfn_type: &str) -> Vec<Row> {
+pub fn of(cfn_type: &str) -> Vec<Row> {
     TABLE
         .lines()
         .filter(|line| line.contains(cfn_type))
@@ -30,7 +30,7 @@ pub(crate) fn of(cfn_type: &str) -> Vec<Row> {
 }
 
 /// Whether a type is a boolean or an enum, which may accept other strings too.
-pub(crate) fn is_switch(ty: Type) -> bool {
+pub fn is_switch(ty: Type) -> bool {
     match ty {
         Type::Union(arms) => {
             arms.iter().any(is_switch) && arms.iter().all(|it| is_switch(it) || matches!(it, Type::String))

@@ -12,9 +12,10 @@
 
 use value::{Map, Value};
 
-use super::{ChangeKind, DiffRequest, DiffResult, Lifecycle, advice};
-use crate::aws::journal::claims::Fact;
+use super::advice;
+use crate::Lifecycle;
 use crate::model::ignore_changes::IgnoreChanges;
+use crate::model::requests::{ChangeKind, DiffRequest, DiffResult};
 use crate::model::shared_lists::{self, SharedList};
 use crate::state::stored::StoredState;
 use crate::state::stored::unaccepted::Unaccepted;
@@ -30,9 +31,9 @@ impl Lifecycle<'_> {
     /// The note for a refresh that has read `live`. `program` is the engine's copy of the inputs, because the state's
     /// keeps imported values.
     pub(super) fn drift_note(self, id: &str, state: &StoredState, program: &Map, live: &Map) -> Option<Value> {
-        let run = self.run_id()?;
+        let records = self.run_id()?;
         self.announce_items(id, program, live);
-        state.note(&state.unaccepted(program, live, None), &run)
+        state.note(&state.unaccepted(program, live, None), &records)
     }
 
     pub(super) fn has_drift_note(self, olds: &Map) -> bool {
@@ -77,15 +78,15 @@ impl Lifecycle<'_> {
         live: &Map,
         ignored: &IgnoreChanges,
     ) -> Unaccepted {
-        let (Some(records), Some(run)) = (self.records, self.run_id()) else { return Unaccepted::default() };
-        let mut changes = state.unaccepted(program, live, Some(&run)).outside(ignored);
-        changes.entries.retain(|entry| !records.claims.holds(&Fact::refreshed_item(entry.list, id, &entry.id)));
+        let (Some(records), Some(run_id)) = (self.records, self.run_id()) else { return Unaccepted::default() };
+        let mut changes = state.unaccepted(program, live, Some(&run_id)).outside(ignored);
+        changes.entries.retain(|entry| !records.has_item(entry.list, id, &entry.id));
         changes
     }
 
     /// Other callers than the engine have no drift job.
     fn run_id(self) -> Option<String> {
-        self.records?.claims.run_id()
+        self.records?.id()
     }
 
     /// Tells the run about the entries that this resource adds to the lists of others.
@@ -94,7 +95,7 @@ impl Lifecycle<'_> {
         let announce = |list: &SharedList, owner: Option<&Value>, entry: &Value| {
             let owner = owner.and_then(|owner| owner.unsecret().as_str());
             if let Some(owner) = owner {
-                records.claims.announce(Fact::refreshed_item(list, owner, list.key(entry).id()));
+                records.announce_item(list, owner, list.key(entry).id());
             }
         };
 

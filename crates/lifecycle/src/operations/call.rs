@@ -5,10 +5,10 @@ use std::time::Duration;
 use metadata::view::{Operation, Resource};
 use value::Urn;
 
-use super::Failure;
-use crate::aws::cloud_control;
+use crate::cloud;
 use crate::diagnostics::redact::Secrets;
 use crate::model::convert::ConvertError;
+use crate::model::requests::Failure;
 
 /// Returns the Cloud Control parameters of an operation. Only the program's custom timeout bounds a mutation as a
 /// whole, retries included.
@@ -18,12 +18,12 @@ pub(super) fn operation<'a>(
     urn: &'a Urn,
     timeout: Option<Duration>,
     secrets: Option<&'a Secrets>,
-) -> cloud_control::Operation<'a> {
+) -> cloud::Operation<'a> {
     let default = match operation {
-        Operation::Read | Operation::List => cloud_control::DEFAULT_DEADLINE,
-        Operation::Create | Operation::Update | Operation::Delete => cloud_control::UNBOUNDED,
+        Operation::Read | Operation::List => cloud::DEFAULT_DEADLINE,
+        Operation::Create | Operation::Update | Operation::Delete => cloud::UNBOUNDED,
     };
-    cloud_control::Operation {
+    cloud::Operation {
         urn: urn.as_str(),
         type_name: resource.cfn_type(),
         deadline: timeout.filter(|timeout| !timeout.is_zero()).unwrap_or(default),
@@ -32,7 +32,7 @@ pub(super) fn operation<'a>(
 }
 
 /// Returns the failure for inputs or a model that cannot be converted.
-pub(crate) fn unconvertible(resource: Resource, error: &ConvertError) -> Failure {
+pub fn unconvertible(resource: Resource, error: &ConvertError) -> Failure {
     let message = format!("failed to convert value for {}: {error}", resource.token());
     Failure::invalid_argument(message)
 }

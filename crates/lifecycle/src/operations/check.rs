@@ -3,15 +3,17 @@
 
 use value::Map;
 
-use super::{CheckRequest, CheckResult, EngineNamingMode, Failure, Lifecycle, Settings, default_tags};
-use crate::aws::journal::names::NameTracker;
+use super::default_tags;
+use crate::Lifecycle;
 use crate::diagnostics::regions;
 use crate::inputs::autoname::{Naming, former, nested};
 use crate::inputs::python_keys;
 use crate::inputs::validate::{Given, Schema, Validation, size};
 use crate::model::names::NameRule;
+use crate::model::requests::{CheckRequest, CheckResult, EngineNamingMode, Failure, Settings};
 use crate::model::resource_type::ResourceType;
 use crate::model::{nulls, tags};
+use crate::operations::name_tracker::NameTracker;
 use crate::state::credentials;
 
 /// A region that does not offer a type.
@@ -39,7 +41,7 @@ impl Lifecycle<'_> {
     }
 
     /// Like [`Self::check`], but consumes only the new inputs, so that the caller need not copy the old ones.
-    pub(crate) fn check_in_place(
+    pub fn check_in_place(
         self,
         request: &mut CheckRequest,
         settings: &Settings,
@@ -54,7 +56,7 @@ impl Lifecycle<'_> {
             tracker.end(&checked.inputs);
         }
         if let Some(records) = self.records {
-            records.steps.with(request.urn.as_str(), |step| step.checked(&checked.inputs));
+            records.steps().with(request.urn.as_str(), |step| step.checked(&checked.inputs));
         }
         Ok(checked)
     }

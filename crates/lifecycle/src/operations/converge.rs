@@ -7,8 +7,8 @@ use serde_json::Value as Json;
 use tokio::time::Instant;
 
 use super::advice::patch_size;
-use crate::aws::cloud_control::{CloudControl, CloudError, CloudErrorKind, Model, Operation, UpdateFailure};
 use crate::change::patch::verify::{self, PatchError};
+use crate::cloud::{CloudControl, CloudError, CloudErrorKind, Model, Operation, UpdateFailure};
 
 /// The outcome of sending an update.
 #[derive(Debug)]
@@ -147,8 +147,9 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::aws::cloud_control::tracking::{Receipt, RecordedCreate};
-    use crate::aws::cloud_control::{CreateFailure, Created};
+    use crate::cloud::receipt::{Receipt, RecordedCreate};
+    use crate::cloud::{CreateFailure, Created};
+    use crate::diagnostics::redact::Secrets;
     use crate::state::outline::Outline;
 
     /// A cloud with scripted reads and updates.
@@ -161,6 +162,8 @@ mod tests {
     }
 
     impl CloudControl for Script {
+        fn conceal(&self, _: &Secrets) {}
+
         async fn create(&self, _: &Operation<'_>, _: &Json, _: &Outline) -> (Result<Created, CreateFailure>, Receipt) {
             panic!("an update creates nothing")
         }

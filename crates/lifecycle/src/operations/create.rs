@@ -9,15 +9,17 @@ use metadata::view::Operation;
 use value::Map;
 
 use super::unreadable::ReadFallback;
-use super::{CreateRequest, CreateResult, Failure, Lifecycle, operation, unconvertible};
-use crate::aws::cloud_control::tracking::Receipt;
-use crate::aws::cloud_control::{CloudControl, CloudErrorKind, CreateFailure, Created};
+use super::{operation, unconvertible};
+use crate::Lifecycle;
 use crate::change::predict;
+use crate::cloud::receipt::Receipt;
+use crate::cloud::{CloudControl, CloudErrorKind, CreateFailure, Created};
 use crate::diagnostics::redact::Secrets;
-use crate::lifecycle::advice;
 use crate::model::convert;
 use crate::model::place::Object;
+use crate::model::requests::{CreateRequest, CreateResult, Failure};
 use crate::model::resource_type::ResourceType;
+use crate::operations::advice;
 use crate::state::outline::Outline;
 use crate::state::stored::{Creation, StoredState};
 use crate::state::unapplied::Unapplied;
@@ -36,7 +38,7 @@ impl Lifecycle<'_> {
             cloud.warn(urn.as_str(), &warning).await;
         }
 
-        let namesake = || self.records?.steps.namesake(resource, &inputs);
+        let namesake = || self.records?.steps().namesake(resource, &inputs);
         if preview {
             if let Some(warning) = namesake().and_then(|holder| advice::collision::warning(resource, &urn, &holder)) {
                 cloud.warn(urn.as_str(), &warning).await;
@@ -71,12 +73,12 @@ impl Lifecycle<'_> {
                 Err(error) => (identifier, None, format!("failed to convert value for {}: {error}", resource.token())),
             },
             Err(CreateFailure::Nothing(error)) => {
-                let plan = self.records.and_then(|records| records.steps.with(urn.as_str(), |step| step.plan()));
+                let plan = self.records.and_then(|records| records.steps().with(urn.as_str(), |step| step.plan()));
                 let facts = advice::collision::Facts {
                     existence: receipt.existence,
                     namesake: namesake(),
                     replaces: plan.map(|plan| plan.id),
-                    provider: self.records.map(|records| records.flags.clone()).unwrap_or_default(),
+                    provider: self.records.map(|records| records.flags()).unwrap_or_default(),
                     secrets: secrets.clone(),
                 };
                 let text = self.collision_with_missing(&urn, &error);

@@ -3,10 +3,12 @@
 use metadata::view::Operation;
 use value::Map;
 
-use super::{DeleteRequest, Failure, Lifecycle, operation};
-use crate::aws::cloud_control::tracking::RecordedCreate;
-use crate::aws::cloud_control::{CloudControl, CloudError};
-use crate::lifecycle::advice;
+use super::operation;
+use crate::Lifecycle;
+use crate::cloud::receipt::RecordedCreate;
+use crate::cloud::{CloudControl, CloudError};
+use crate::model::requests::{DeleteRequest, Failure};
+use crate::operations::advice;
 use crate::state::stored::{Creation, StoredState};
 
 /// A failed Delete.
@@ -15,7 +17,7 @@ pub struct FailedDelete {
     /// What the engine gets.
     pub failure: Failure,
     /// Cloud Control's error, unless nothing was sent.
-    pub(crate) cause: Option<Box<CloudError>>,
+    pub cause: Option<Box<CloudError>>,
 }
 
 impl Lifecycle<'_> {
@@ -47,8 +49,8 @@ impl Lifecycle<'_> {
             state.inputs().map(|inputs| advice::unseen_inputs::of_delete(resource, inputs)).unwrap_or_default();
 
         if let Err(error) = cloud.delete(&call, &request.id, create).await {
-            let records = self.records.filter(|records| records.claims.is_deployment());
-            let is_replaced = records.is_some_and(|it| it.steps.with(call.urn, |step| step.is_replaced(&request.id)));
+            let records = self.records.filter(|records| records.is_deployment());
+            let is_replaced = records.is_some_and(|it| it.steps().with(call.urn, |step| step.is_replaced(&request.id)));
             let mut text = advice::delete(resource, &request.urn, &request.id, is_replaced, &error);
             text.extend(ineffective_inputs.iter().map(|note| format!("\n  note: {note}")));
             let failure = advice::to_failure(&error, format!("deleting resource: {text}"));

@@ -6,18 +6,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use metadata::view::Resource;
 use value::{PropertyPath, Value};
 
+use super::order;
 use super::sides::Sides;
-use super::{ChangeKind, DiffRequest, DiffResult, Lifecycle, order};
+use crate::Lifecycle;
 use crate::change::obstacles;
 use crate::change::patch::{self, Decision, Intent};
 use crate::change::plan::Plan;
 use crate::change::predict::stable::Stable;
 use crate::compare::transforms::report;
-use crate::lifecycle::advice;
 use crate::model::convert;
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::place::Object;
+use crate::model::requests::{ChangeKind, DiffRequest, DiffResult};
 use crate::model::resource_type::ResourceType;
+use crate::operations::advice;
 use crate::state::stored::StoredState;
 use crate::step::DiffKind;
 
@@ -99,7 +101,7 @@ impl Lifecycle<'_> {
     /// A caller without records has no steps, and sends only the program's Diff.
     fn kind(self, request: &DiffRequest) -> DiffKind {
         let Some(records) = self.records else { return DiffKind::Program };
-        records.steps.with(request.urn.as_str(), |step| step.classify(&request.news))
+        records.steps().with(request.urn.as_str(), |step| step.classify(&request.news))
     }
 
     /// Any other Diff has the paths of the state, which the program may have corrected.

@@ -9,10 +9,10 @@
 //!
 //! Nothing is ever replaced unasked: a database that becomes ready after `NotStabilized` must stay.
 
-use super::UpdateRequest;
-use crate::aws::cloud_control::ending::Ending;
 use crate::change::patch::Retry;
 use crate::change::plan::Plan;
+use crate::cloud::ending::Ending;
+use crate::model::requests::UpdateRequest;
 use crate::state::stored::{Creation, StoredState};
 
 /// The state once its open request has ended, or is taken to have.

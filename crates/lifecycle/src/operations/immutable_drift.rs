@@ -7,9 +7,10 @@
 
 use value::Map;
 
-use super::{DiffRequest, Lifecycle};
+use crate::Lifecycle;
 use crate::change::plan::ignore;
 use crate::model::ignore_changes::IgnoreChanges;
+use crate::model::requests::DiffRequest;
 use crate::state::stored::{Creation, StoredState};
 use crate::state::{growing, immutable};
 use crate::step::DiffKind;
@@ -22,19 +23,19 @@ impl Lifecycle<'_> {
             state.outputs().get(name) != live.get(name)
                 && (immutable::can_drift(resource, name) || growing::has(resource, name))
         };
-        if let Some(records) = self.records.filter(|records| records.claims.is_deployment())
+        if let Some(records) = self.records.filter(|records| records.is_deployment())
             && state.creation() == Creation::Complete
             && state.inputs().is_some_and(|inputs| inputs.keys().any(may_differ))
         {
             let versions = [state.drifted(state.outputs()), state.drifted(live)];
-            records.steps.with(urn, |step| step.drift.insert(id.to_owned(), versions));
+            records.steps().with(urn, |step| step.drift.insert(id.to_owned(), versions));
         }
     }
 
     /// Whether this is the Diff of a refresh that has found such a change outside `ignoreChanges`.
     pub(super) fn has_new_immutable_drift(self, request: &DiffRequest) -> bool {
         let versions = self.records.and_then(|records| {
-            records.steps.with(request.urn.as_str(), |step| {
+            records.steps().with(request.urn.as_str(), |step| {
                 let versions = step.drift.remove(&request.id)?;
                 if step.classify(&request.news) == DiffKind::Refresh { Some(versions) } else { None }
             })

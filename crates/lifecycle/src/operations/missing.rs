@@ -7,10 +7,10 @@
 
 use value::Urn;
 
-use super::Lifecycle;
 use super::advice::unfinished;
-use crate::aws::cloud_control::CloudError;
+use crate::Lifecycle;
 use crate::change::plan::Plan;
+use crate::cloud::CloudError;
 use crate::state::stored::StoredState;
 
 /// The engine needs the name of a property that causes a replacement.
@@ -20,7 +20,7 @@ impl Lifecycle<'_> {
     /// Plans the replacement of a missing resource. Returns whether nothing else replaces it.
     pub(super) fn replace_if_missing(self, urn: &Urn, state: &StoredState, plan: &mut Plan) -> bool {
         if let Some(records) = self.records {
-            records.steps.with(urn.as_str(), |step| step.is_missing = state.is_missing());
+            records.steps().with(urn.as_str(), |step| step.is_missing = state.is_missing());
         }
         state.is_missing() && plan.replaces.is_empty() && plan.replaces.insert(CAUSE.to_owned())
     }
@@ -28,6 +28,6 @@ impl Lifecycle<'_> {
     /// The error message of a create that collided while it replaced a missing resource.
     pub(super) fn collision_with_missing(self, urn: &Urn, error: &CloudError) -> Option<String> {
         unfinished::collided_with_missing(error)
-            .filter(|_| self.records.is_some_and(|records| records.steps.with(urn.as_str(), |step| step.is_missing)))
+            .filter(|_| self.records.is_some_and(|records| records.steps().with(urn.as_str(), |step| step.is_missing)))
     }
 }

@@ -11,8 +11,8 @@ mod delete;
 mod diff;
 mod failed_write;
 mod immutable_drift;
-pub(crate) mod list;
 mod missing;
+mod name_tracker;
 mod order;
 mod read;
 mod second_attempt;
@@ -25,19 +25,13 @@ use std::sync::Arc;
 use metadata::view::Resource;
 use value::{Map, Urn};
 
-use crate::aws::records::RunRecords;
 use crate::inputs::autoname::origin::NameOrigin;
 use crate::inputs::validate::{Schema, Schemas};
 use crate::model::resource_type::ResourceType;
+use crate::records::Records;
 
-pub use crate::aws::cloud_control::DEFAULT_DEADLINE;
-pub use crate::model::requests::{
-    AutoNamingSettings, ChangeKind, CheckFailure, CheckRequest, CheckResult, Code, CreateRequest, CreateResult,
-    DeleteRequest, DiffRequest, DiffResult, EngineNaming, EngineNamingMode, Failure, ReadFound, ReadRequest,
-    ReadResult, Settings, UpdateRequest, UpdateResult,
-};
 use call::operation;
-pub(crate) use call::unconvertible;
+pub use call::unconvertible;
 pub use check::Absence;
 pub use delete::FailedDelete;
 
@@ -46,7 +40,7 @@ pub use delete::FailedDelete;
 pub struct Lifecycle<'a> {
     resource_type: ResourceType,
     schemas: &'a dyn SchemaSource,
-    records: Option<&'a RunRecords>,
+    records: Option<&'a dyn Records>,
 }
 
 /// Supplies CloudFormation schemas. Parsing one is costly, so only Check, an import and an update request it.
@@ -73,7 +67,7 @@ impl<'a> Lifecycle<'a> {
     pub fn new(
         resource_type: impl Into<ResourceType>,
         schemas: &'a dyn SchemaSource,
-        records: Option<&'a RunRecords>,
+        records: Option<&'a dyn Records>,
     ) -> Self {
         Self { resource_type: resource_type.into(), schemas, records }
     }
@@ -84,6 +78,6 @@ impl<'a> Lifecycle<'a> {
 
     /// The origin of the name in `inputs`, if this step's Check has found it.
     fn name_origin(self, urn: &Urn, inputs: &Map) -> Option<NameOrigin> {
-        self.records?.steps.with(urn.as_str(), |step| step.name.as_ref()?.origin_in(inputs))
+        self.records?.steps().with(urn.as_str(), |step| step.name.as_ref()?.origin_in(inputs))
     }
 }

@@ -2,14 +2,13 @@
 
 use value::Map;
 
-use crate::aws::records::RunRecords;
 use crate::inputs::autoname::origin::{CheckedName, NameOrigin};
 use crate::model::requests::{CheckRequest, EngineNamingMode};
+use crate::records::Records;
 
 /// Tracks the name of one resource across Check.
-#[derive(Debug)]
 pub struct NameTracker<'a> {
-    records: &'a RunRecords,
+    records: &'a dyn Records,
     urn: String,
     property: &'a str,
     origin: NameOrigin,
@@ -18,7 +17,7 @@ pub struct NameTracker<'a> {
 impl<'a> NameTracker<'a> {
     /// Call before Check. Supplies the journaled name as the old value of `property`, unless the old or new inputs have
     /// a name, or the engine enforces one or disables autonaming.
-    pub fn begin(records: &'a RunRecords, property: &'a str, request: &mut CheckRequest) -> Self {
+    pub fn begin(records: &'a dyn Records, property: &'a str, request: &mut CheckRequest) -> Self {
         let has_name = |inputs: &Map| inputs.get(property).is_some_and(|name| !name.unsecret().is_null());
         let mode = request.naming.as_ref().map(|naming| naming.mode);
         let origin = match (has_name(&request.news), has_name(&request.olds), mode) {
@@ -27,7 +26,7 @@ impl<'a> NameTracker<'a> {
             (false, _, _) => NameOrigin::Supplied,
         };
         if origin == NameOrigin::Generated
-            && let Some(name) = records.journal.name(request.urn.as_str(), property)
+            && let Some(name) = records.interrupted_name(request.urn.as_str(), property)
         {
             request.olds.insert(property.to_owned(), name.into());
         }
@@ -39,6 +38,6 @@ impl<'a> NameTracker<'a> {
         let Self { records, urn, property, origin } = self;
         let name = inputs.get(property).cloned();
         let name = name.map(|name| CheckedName { property: property.to_owned(), name, origin });
-        records.set_name(&urn, name);
+        records.steps().with(&urn, |step| step.name = name);
     }
 }

@@ -5,20 +5,23 @@ use value::{Map, Urn};
 
 use super::failed_write::{after_request, has_unfinished_update};
 use super::unreadable::ReadFallback;
-use super::{Code, Failure, Lifecycle, ReadFound, ReadRequest, ReadResult, operation, unconvertible};
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::ending::{Cause, Ending};
-use crate::aws::cloud_control::message_patterns::may_pass;
-use crate::aws::cloud_control::{self, CloudControl, CloudError, CloudErrorKind, Created};
+use super::{operation, unconvertible};
+use crate::Lifecycle;
+use crate::cloud;
+use crate::cloud::classify::ErrorClass;
+use crate::cloud::ending::{Cause, Ending};
+use crate::cloud::message_patterns::may_pass;
+use crate::cloud::{CloudControl, CloudError, CloudErrorKind, Created};
 use crate::compare::transforms::report;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::redact::Secrets;
 use crate::inputs::validate::Schema;
-use crate::lifecycle::advice::held_stack::{self, Unfinished};
-use crate::lifecycle::advice::{self, collision, failed_status, unfinished};
 use crate::model::convert;
+use crate::model::requests::{Code, Failure, ReadFound, ReadRequest, ReadResult};
 use crate::model::resource_type::ResourceType;
 use crate::model::status::FailedStatus;
+use crate::operations::advice::held_stack::{self, Unfinished};
+use crate::operations::advice::{self, collision, failed_status, unfinished};
 use crate::state::import;
 use crate::state::stored::{Creation, StoredState};
 
@@ -88,7 +91,7 @@ struct ReadError {
 async fn import(
     resource_type: ResourceType,
     state: StoredState,
-    call: &cloud_control::Operation<'_>,
+    call: &cloud::Operation<'_>,
     id: &str,
     schema: Option<&Schema>,
     cloud: &impl CloudControl,
@@ -109,7 +112,7 @@ async fn refresh(
     lifecycle: Lifecycle<'_>,
     mut state: StoredState,
     engine_inputs: Option<&Map>,
-    call: &cloud_control::Operation<'_>,
+    call: &cloud::Operation<'_>,
     urn: &Urn,
     id: String,
     cloud: &impl CloudControl,
@@ -129,7 +132,7 @@ async fn refresh(
             ending if state.creation() == Creation::Open && ending.disowns(state.is_identifier_chosen()) => {
                 if ending == Ending::Failed(Cause::Collision) || !matches!(cloud.find(call, &id).await, Ok(None)) {
                     let facts = collision::Facts {
-                        provider: lifecycle.records.map(|records| records.flags.clone()).unwrap_or_default(),
+                        provider: lifecycle.records.map(|records| records.flags()).unwrap_or_default(),
                         secrets: Secrets::of(state.inputs()),
                         ..collision::Facts::default()
                     };
@@ -212,7 +215,7 @@ async fn refresh(
 /// Returns the primary identifier and the live model under SDK names.
 async fn find(
     resource_type: ResourceType,
-    call: &cloud_control::Operation<'_>,
+    call: &cloud::Operation<'_>,
     id: &str,
     cloud: &impl CloudControl,
 ) -> Result<Option<(String, Map)>, ReadError> {

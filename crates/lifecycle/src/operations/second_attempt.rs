@@ -7,9 +7,8 @@ use metadata::view::Resource;
 
 use super::advice::refusal;
 use super::converge::{Calls, Prepared, UpdateOutcome, converge};
-use crate::aws::cloud_control::UpdateFailure;
-use crate::aws::cloud_control::{CloudControl, Model};
 use crate::change::patch::document::Patch;
+use crate::cloud::{CloudControl, Model, UpdateFailure};
 
 /// [`converge`] with a second attempt. `patch` also gets AWS's message from the first one, and returns the warning
 /// to show before the write.

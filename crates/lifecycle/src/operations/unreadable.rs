@@ -8,13 +8,12 @@ use metadata::view::Operation as Handler;
 use serde_json::Value as Json;
 use value::Map;
 
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::ending::Ending;
-use crate::aws::cloud_control::tracking::{Receipt, RecordedCreate};
-use crate::aws::cloud_control::{
-    CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
-};
 use crate::change::patch::verify;
+use crate::cloud::classify::ErrorClass;
+use crate::cloud::ending::Ending;
+use crate::cloud::receipt::{Receipt, RecordedCreate};
+use crate::cloud::{CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure};
+use crate::diagnostics::redact::Secrets;
 use crate::model::convert;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
@@ -66,6 +65,10 @@ fn is_unsupported(error: &CloudError) -> bool {
 
 #[deny(clippy::missing_trait_methods, reason = "a default method would bypass that of the wrapped cloud")]
 impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
+    fn conceal(&self, secrets: &Secrets) {
+        self.cloud.conceal(secrets);
+    }
+
     async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
         Ok(self.find(operation, identifier).await?.map(|found| found.model))
     }

@@ -20,28 +20,30 @@ use super::converge::{Calls, UpdateOutcome};
 use super::second_attempt::converge_or_omit;
 use super::sides::Sides;
 use super::unreadable::ReadFallback;
-use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, failed_write, operation, order, unconvertible};
-use crate::aws::cloud_control::ending::Ending;
-use crate::aws::cloud_control::{self, CloudControl, CloudError, CloudErrorKind, Model, UpdateFailure, tap};
+use super::{failed_write, operation, order, unconvertible};
 use crate::change::patch::verify::PatchError;
 use crate::change::patch::{self, Decision, Intent, Preserved, Refusal, Restored, Retry, Stop};
 use crate::change::plan::{Plan, ignore};
 use crate::change::{obstacles, predict};
+use crate::cloud;
+use crate::cloud::ending::Ending;
+use crate::cloud::{CloudControl, CloudError, CloudErrorKind, Model, UpdateFailure};
 use crate::compare::transforms::report;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
 use crate::diagnostics::redact::{self, Secrets};
 use crate::inputs::autoname::origin::NameOrigin;
 use crate::inputs::validate::Schema;
-use crate::lifecycle::advice;
 use crate::model::place::Object;
+use crate::model::requests::{Code, Failure, UpdateRequest, UpdateResult};
 use crate::model::resource_type::ResourceType;
 use crate::model::status::FailedStatus;
 use crate::model::{convert, detector};
+use crate::operations::advice;
 use crate::state::stored::{Creation, StoredState, Write};
 use crate::state::unapplied::Unapplied;
 use crate::state::{self, checkpoint, unlisted};
-use crate::state_keys;
+use crate::{Lifecycle, state_keys};
 
 impl Lifecycle<'_> {
     /// Updates the resource, or previews its outputs.
@@ -133,7 +135,7 @@ impl Lifecycle<'_> {
     }
 
     /// Whether the state is settled with these inputs. [`Self::update`] would take that as a write to finish.
-    pub(crate) fn has_nothing_to_apply(self, request: &UpdateRequest) -> bool {
+    pub fn has_nothing_to_apply(self, request: &UpdateRequest) -> bool {
         let (urn, news) = (&request.urn, &request.news);
         let (old_inputs, name) = (request.old_inputs.as_ref(), self.name_origin(urn, news));
         let sides = Sides::new(self.resource_type, urn, &request.olds, old_inputs, news, name, &request.ignore_changes);
@@ -403,7 +405,7 @@ impl<T: CloudControl> Updater<'_, T> {
     ) -> Result<Sent, Failure> {
         let resource = self.resource_type.resource;
         let secrets = self.secrets(state, write.new, [write.live.clone()]);
-        let update = cloud_control::Operation { secrets: Some(&secrets), ..self.calls.update.clone() };
+        let update = cloud::Operation { secrets: Some(&secrets), ..self.calls.update.clone() };
         let calls = Calls { read: self.calls.read.clone(), update, ..self.calls };
 
         let intent = self.intent(state, write, retry);
@@ -446,7 +448,7 @@ impl<T: CloudControl> Updater<'_, T> {
         reads.push(Map::from([(String::new(), parts.map(Value::secret).collect())]));
 
         let secrets = Secrets::of(inputs().chain([&self.request.olds]).chain(&reads));
-        tap::record_secrets(&secrets);
+        self.cloud.conceal(&secrets);
         secrets
     }
 

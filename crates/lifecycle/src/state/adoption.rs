@@ -26,7 +26,7 @@ use crate::model::union;
 
 /// The difference between a program and the imported inputs that narrowing removes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Gap {
+pub enum Gap {
     #[default]
     None,
     /// The program omits only entries of updatable lists and maps. Callers may treat those as removed by the user.
@@ -37,16 +37,16 @@ pub(crate) enum Gap {
 
 /// The part of the imported inputs that a program takes over.
 #[derive(Default)]
-pub(crate) struct Adoption {
-    pub(crate) inputs: Map,
-    pub(crate) gap: Gap,
+pub struct Adoption {
+    pub inputs: Map,
+    pub gap: Gap,
     /// The top-level properties that contain a gap.
-    pub(crate) unmanaged: BTreeSet<String>,
+    pub unmanaged: BTreeSet<String>,
 }
 
 impl Adoption {
     /// `live` is the latest read. It also has the alternatives that the import omitted and the program may use.
-    pub(crate) fn of_import(resource_type: ResourceType, imported: &Map, live: &Map, program: &Map) -> Self {
+    pub fn of_import(resource_type: ResourceType, imported: &Map, live: &Map, program: &Map) -> Self {
         let mut adoption = Self::new(resource_type, imported, program);
         let complete = with_alternatives(imported, live, Object::of(resource_type));
         if complete != *imported {
@@ -55,7 +55,7 @@ impl Adoption {
         adoption
     }
 
-    pub(crate) fn new(resource_type: ResourceType, imported: &Map, program: &Map) -> Self {
+    pub fn new(resource_type: ResourceType, imported: &Map, program: &Map) -> Self {
         let object = Object::of(resource_type);
         let transforms = Transforms::of(resource_type, program, Constants::Refused);
         let root = InputPath::root(&transforms);

@@ -12,20 +12,20 @@ use crate::model::detector;
 use crate::model::place::{Object, Shape};
 use crate::model::resource_type::is_built_in;
 
-const TABLE: &str = include_str!("../../../cf-schemas/semantics/credentials.tsv");
+const TABLE: &str = include_str!("../../../../cf-schemas/semantics/credentials.tsv");
 
 /// The paths of the credentials in a type, given by its CloudFormation name or its token.
-pub(crate) fn paths(type_name: &str) -> impl Iterator<Item = &'static str> {
+pub fn paths(type_name: &str) -> impl Iterator<Item = &'static str> {
     rows().filter(move |row| is_same_type(row.cfn_type, type_name)).map(|row| row.path)
 }
 
 /// Marks the credentials among the properties of a resource. Unknown and empty values stay as they are.
-pub(crate) fn mark(type_name: &str, properties: &mut Map) {
+pub fn mark(type_name: &str, properties: &mut Map) {
     paths(type_name).for_each(|path| mark_member(properties, path));
 }
 
 /// Marks a program's credentials: those of the table, and the other declared strings that are named like one.
-pub(crate) fn mark_inputs(resource: Resource, inputs: &mut Map) {
+pub fn mark_inputs(resource: Resource, inputs: &mut Map) {
     mark(resource.cfn_type(), inputs);
     let has_name = |members: &Map| members.keys().any(|name| detector::is_credential_name(name));
     if has_name(inputs) || inputs.values().any(|input| input.any(&|part| part.as_object().is_some_and(has_name))) {

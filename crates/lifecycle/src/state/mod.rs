@@ -13,28 +13,28 @@
 //! | `drifted` | The inputs with the drift in `live` |
 //! | `patched` | `live` with the patch applied |
 
-pub(crate) mod adoption;
+pub mod adoption;
 mod confirmable;
-pub(crate) mod credentials;
-pub(crate) mod echoes;
+pub mod credentials;
+pub mod echoes;
 mod expected;
 mod formats;
-pub(crate) mod growing;
-pub(crate) mod immutable;
+pub mod growing;
+pub mod immutable;
 pub mod import;
-pub(crate) mod last_write;
-pub(crate) mod masks;
-pub(crate) mod omitted;
-pub(crate) mod origins;
+pub mod last_write;
+pub mod masks;
+pub mod omitted;
+pub mod origins;
 pub mod outline;
-pub(crate) mod reads;
+pub mod reads;
 pub mod refresh;
 pub mod secrets;
-pub(crate) mod shared_lists;
-pub(crate) mod stored;
-pub(crate) mod unapplied;
+pub mod shared_lists;
+pub mod stored;
+pub mod unapplied;
 mod unapplied_writes;
-pub(crate) mod unlisted;
+pub mod unlisted;
 mod unmarked;
 pub mod write_only;
 
@@ -76,7 +76,7 @@ fn owned(live: &[Value], place: Place) -> Vec<Value> {
 }
 
 /// Whether a value is an empty list, object or string, which services omit.
-pub(crate) fn is_empty(value: &Value) -> bool {
+pub fn is_empty(value: &Value) -> bool {
     match value {
         Value::Array(items) => items.is_empty(),
         Value::Object(members) => members.is_empty(),

@@ -23,32 +23,32 @@ use crate::model::resource_type::ResourceType;
 use crate::model::watched::{self, Kind, Row};
 
 /// It has no `Debug`, because the old value may be an unmarked secret.
-pub(crate) struct Change {
+pub struct Change {
     /// Property names.
     names: Vec<String>,
     place: Place,
     old: Option<Value>,
     /// What has happened in AWS.
-    pub(crate) kind: ChangeKind,
+    pub kind: ChangeKind,
 }
 
 impl Change {
-    pub(crate) fn path(&self) -> PropertyPath {
+    pub fn path(&self) -> PropertyPath {
         self.names.iter().map(|name| name.as_str().into()).collect()
     }
 
     /// The top-level property.
-    pub(crate) fn name(&self) -> &str {
+    pub fn name(&self) -> &str {
         self.names.first().map_or("", String::as_str)
     }
 
     /// Whether two reads of the value mean the same.
-    pub(crate) fn is_same(&self, one: &Value, other: &Value) -> bool {
+    pub fn is_same(&self, one: &Value, other: &Value) -> bool {
         is_equivalent(one, other, self.place)
     }
 
     /// Puts the old value back into a read.
-    pub(crate) fn undo(&self, mut members: &mut Map) {
+    pub fn undo(&self, mut members: &mut Map) {
         let Some((last, parents)) = self.names.split_last() else { return };
         for name in parents {
             let parent = unsecret_mut(members.entry(name.clone()).or_insert_with(|| Map::new().into()));
@@ -62,7 +62,7 @@ impl Change {
     }
 }
 
-pub(crate) fn changes(resource_type: ResourceType, program: &Map, Reads { earlier, live }: Reads<'_>) -> Vec<Change> {
+pub fn changes(resource_type: ResourceType, program: &Map, Reads { earlier, live }: Reads<'_>) -> Vec<Change> {
     if earlier == live {
         return Vec::new();
     }

@@ -28,7 +28,7 @@ const MAX_DEPTH: usize = 16;
 pub struct Outline(Map);
 
 impl Outline {
-    pub(crate) fn of(inputs: &Map, object: Object) -> Self {
+    pub fn of(inputs: &Map, object: Object) -> Self {
         Self(outline(inputs, Shape::Declared(object), MAX_DEPTH))
     }
 
@@ -37,20 +37,20 @@ impl Outline {
         Self(edit([old, new], Shape::Declared(object), MAX_DEPTH))
     }
 
-    pub(crate) fn parse(stored: &Value) -> Self {
+    pub fn parse(stored: &Value) -> Self {
         Self(stored.unsecret().as_object().cloned().unwrap_or_default())
     }
 
-    pub(crate) fn serialize(self) -> Value {
+    pub fn serialize(self) -> Value {
         self.0.into()
     }
 
-    pub(crate) fn to_json(&self) -> Json {
+    pub fn to_json(&self) -> Json {
         to_json(&self.0)
     }
 
     /// The paths of both outlines. A value is secret if it was in either.
-    pub(crate) fn union(mut self, other: &Self) -> Self {
+    pub fn union(mut self, other: &Self) -> Self {
         union(&mut self.0, &other.0);
         self
     }
@@ -62,7 +62,7 @@ impl Outline {
     }
 
     /// The paths of the leaves.
-    pub(crate) fn paths(&self) -> Vec<PropertyPath> {
+    pub fn paths(&self) -> Vec<PropertyPath> {
         leaves(&self.0, &PropertyPath::new())
     }
 

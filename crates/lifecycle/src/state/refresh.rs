@@ -60,7 +60,7 @@ pub fn refresh(resource_type: impl Into<ResourceType>, inputs: &Map, live: &Map,
 }
 
 /// Refreshes one value inside the inputs. Returns `None` if it was removed in AWS.
-pub(crate) fn part(
+pub fn part(
     input: &Value,
     live: Option<&Value>,
     returned: Option<&Value>,

@@ -33,7 +33,7 @@ fn mark_other_encoding(name: &str, inputs: &Map, live: &mut Map) {
 }
 
 /// Returns the keys of the maps that are secret or inside a secret, as secret values.
-pub(crate) fn map_keys(properties: &Map, object: Object) -> Map {
+pub fn map_keys(properties: &Map, object: Object) -> Map {
     fn collect(value: &Value, place: Place, is_secret: bool, keys: &mut Vec<Value>) {
         let (is_secret, value) = (is_secret || value.is_secret(), value.unsecret());
         if let (Value::Object(entries), Type::Map(_), true) = (value, place.ty, is_secret) {
@@ -89,7 +89,7 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
 }
 
 /// Marks the former secrets that a read after an update still returns, although the new inputs no longer have them.
-pub(crate) fn mark_former(old_inputs: &Map, old_outputs: &Map, news: &Map, live: &mut Map) {
+pub fn mark_former(old_inputs: &Map, old_outputs: &Map, news: &Map, live: &mut Map) {
     for (name, actual) in live.iter_mut().filter(|(_, actual)| !actual.is_secret()) {
         let (old, new) = (old_inputs.get(name), news.get(name));
         let is_declassified =
@@ -115,7 +115,7 @@ fn mark_scalars(value: &mut Value, secrets: &BTreeSet<String>) {
     }
 }
 
-pub(crate) fn secret_if(is_secret: bool, value: Value) -> Value {
+pub fn secret_if(is_secret: bool, value: Value) -> Value {
     if is_secret { Value::secret(value) } else { value }
 }
 

@@ -3,16 +3,16 @@
 use std::collections::HashSet;
 
 use cfn::bundle::Bundle;
+use lifecycle::model::convert::{from_cfn, to_cfn};
+use lifecycle::model::place::Object;
+use lifecycle::model::requests::{CheckRequest, DiffRequest, Settings};
 use metadata::model::TagsStyle;
 use metadata::view::{Property, Resource};
-use provider::lifecycle::{CheckRequest, DiffRequest, Settings};
-use provider::model::convert::{from_cfn, to_cfn};
-use provider::model::place::Object;
+use samples::samples_of;
 use value::{Map, Urn, Value};
 
-use crate::support::lifecycle::{check, diff};
+use crate::support::calls::{check, diff};
 use crate::support::samples;
-use samples::samples_of;
 
 #[test]
 fn conversion_round_trips_for_every_type() {

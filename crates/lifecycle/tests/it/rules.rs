@@ -3,14 +3,12 @@
 use std::sync::Arc;
 
 use cfn::bundle::Bundle;
-use provider::inputs::validate::Schema;
-use provider::lifecycle::{CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
+use lifecycle::inputs::validate::Schema;
+use lifecycle::model::requests::{CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
 use value::{Map, Urn};
 
-use crate::support::lifecycle::{check, check_against};
+use crate::support::calls::{check, check_against};
 use crate::support::values;
-
-mod deployed;
 
 fn checked(token: &str, news: Map, settings: &Settings) -> CheckResult {
     let resource = generated::resource(token).unwrap_or_else(|| panic!("{token}"));
@@ -101,7 +99,10 @@ fn named(
     let property = resource.properties().get(spec.property)?;
     let urn = Urn::new("dev", "test", None, resource.token(), logical_name).unwrap();
     let settings = Settings {
-        auto_naming: Some(provider::lifecycle::AutoNamingSettings { auto_trim: true, random_suffix_min_length: 4 }),
+        auto_naming: Some(lifecycle::model::requests::AutoNamingSettings {
+            auto_trim: true,
+            random_suffix_min_length: 4,
+        }),
         ..Settings::default()
     };
     let made = |schema| {

@@ -26,7 +26,7 @@ pub struct Report {
     pub renamed_types: BTreeMap<String, String>,
     /// Non-fatal schema problems by resource.
     pub warnings: BTreeMap<String, Vec<String>>,
-    /// Regions missing from `lowering/data/regions.json`.
+    /// Regions missing from `crates/lowering/data/regions.json`.
     pub undescribed_regions: Vec<String>,
     /// Differences between sources, if there are several.
     #[serde(skip_serializing_if = "Option::is_none")]

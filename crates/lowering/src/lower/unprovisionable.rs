@@ -8,7 +8,7 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 
 /// The provider's errors use the same table.
-const EQUIVALENTS: &str = include_str!("../../../cf-schemas/semantics/equivalents.yaml");
+const EQUIVALENTS: &str = include_str!("../../../../cf-schemas/semantics/equivalents.yaml");
 
 #[derive(Deserialize)]
 struct Equivalent {

@@ -1,4 +1,4 @@
-//! Static tables from `lowering/data/`.
+//! Static tables from `crates/lowering/data/`.
 
 use serde::Deserialize;
 use serde_json::Value;

@@ -69,14 +69,14 @@ pub struct Described {
     pub module: &'static str,
 }
 
-const TOKENS: &str = "lowering/src/package/tokens.rs";
-const TYPES: &str = "lowering/src/lower/types.rs";
-const OBJECTS: &str = "lowering/src/lower/types/objects.rs";
-const NAMES: &str = "lowering/src/compat/names/resolve.rs";
-const ENUMS: &str = "lowering/src/lower/types/enums.rs";
-const MEMBERS: &str = "lowering/src/lower/types/enums/members.rs";
-const UNIONS: &str = "lowering/src/lower/types/unions.rs";
-const NAMING: &str = "cfn/src/naming.rs";
+const TOKENS: &str = "crates/lowering/src/package/tokens.rs";
+const TYPES: &str = "crates/lowering/src/lower/types/mod.rs";
+const OBJECTS: &str = "crates/lowering/src/lower/types/objects.rs";
+const NAMES: &str = "crates/lowering/src/compat/names/resolve.rs";
+const ENUMS: &str = "crates/lowering/src/lower/types/enums/mod.rs";
+const MEMBERS: &str = "crates/lowering/src/lower/types/enums/members.rs";
+const UNIONS: &str = "crates/lowering/src/lower/types/unions.rs";
+const NAMING: &str = "crates/cfn/src/naming.rs";
 
 impl Rule {
     /// Whether the rule names a nested type.
@@ -111,16 +111,16 @@ impl Rule {
             Rule::ModuleName => ("module-name", "the table MODULES renames this service, whose name Pulumi reserves", TOKENS),
             Rule::OutputSuffix => ("output-suffix", "a resource whose name ends in Output gets the suffix Resource, to avoid colliding with SDK wrapper types", TOKENS),
             Rule::KeptOutputSuffix => ("kept-output-suffix", "the table KEEPS_OUTPUT_SUFFIX lets this resource keep its published name", TOKENS),
-            Rule::GetterName => ("getter-name", "a getter is named `get` plus the resource; it takes the identifier and returns the readable, mutable properties", "lowering/src/lower/getter.rs"),
-            Rule::HandWritten => ("hand-written", "no schema describes this; it is part of the package itself", "lowering/src/package/header.rs"),
+            Rule::GetterName => ("getter-name", "a getter is named `get` plus the resource; it takes the identifier and returns the readable, mutable properties", "crates/lowering/src/lower/getter.rs"),
+            Rule::HandWritten => ("hand-written", "no schema describes this; it is part of the package itself", "crates/lowering/src/package/header/mod.rs"),
             Rule::PropertyName => ("property-name", "acronyms are lowered, then the first letter", NAMING),
-            Rule::AwsId => ("aws-id", "a top-level Id is awsId and Urn is awsUrn, because every Pulumi resource has its own", "cfn/src/path.rs"),
+            Rule::AwsId => ("aws-id", "a top-level Id is awsId and Urn is awsUrn, because every Pulumi resource has its own", "crates/cfn/src/path.rs"),
             Rule::Reference => ("reference", "$ref has the type of the definition that it names; its siblings do not matter", TYPES),
             Rule::DanglingReference => ("dangling-reference", "$ref names no definition of this schema, so any value is allowed", TYPES),
             Rule::ObjectDefinition => ("object-definition", "a definition that is an object with properties, or that forbids every key, becomes a type of its own", OBJECTS),
             Rule::KnownDefinition => ("known-definition", "this schema already registered a type of this name", OBJECTS),
             Rule::LookedThrough => ("looked-through", "a definition that is not an object is inlined", TYPES),
-            Rule::MergedAlternatives => ("merged-alternatives", "compatible object alternatives are merged into one object", "lowering/src/lower/combine.rs"),
+            Rule::MergedAlternatives => ("merged-alternatives", "compatible object alternatives are merged into one object", "crates/lowering/src/lower/combine.rs"),
             Rule::MapDefinition => ("map-definition", "a definition with key patterns or additionalProperties is a map with string keys", TYPES),
             Rule::DeepMap => ("deep-map", "a referenced map of deeper or mixed collections has values of any type, since an SDK generator mishandled them", TYPES),
             Rule::InlineObject => ("inline-object", "an inline object becomes a type of its own", OBJECTS),
@@ -133,7 +133,7 @@ impl Rule {
             Rule::OneType => ("one-type", "the only type that the schema names", TYPES),
             Rule::SeveralTypes => ("several-types", "several type names make a union of them", TYPES),
             Rule::FreeForm => ("free-form", "a node without type, or an object without properties, may have any value", TYPES),
-            Rule::SharedTag => ("shared-tag", "the tags property has the tag type that all resources share", "lowering/src/package/tags.rs"),
+            Rule::SharedTag => ("shared-tag", "the tags property has the tag type that all resources share", "crates/lowering/src/package/tags.rs"),
             Rule::DefinitionException => ("definition-exception", "the table DEFINITION_NAMES names the type of this definition", TYPES),
             Rule::DefinitionHasPrefix => ("definition-has-prefix", "the definition's name starts with the resource's already", TYPES),
             Rule::DefinitionWithoutPrefix => ("definition-without-prefix", "another definition has the prefixed name, so this one keeps its own", TYPES),

@@ -14,7 +14,7 @@ fn run(folder: &Path, arguments: &[&str]) -> Result<String, String> {
 
 #[test]
 fn published_schema_is_current() {
-    let (published, current) = (include_str!("../../../docs/schemas/ubx-ir.json"), run(Path::new("."), &["schema"]));
+    let (published, current) = (include_str!("../../../../docs/schemas/ubx-ir.json"), run(Path::new("."), &["schema"]));
     assert!(published.lines().eq(current.unwrap().lines()), "run `ubx-pulumi schema > docs/schemas/ubx-ir.json`");
 }
 

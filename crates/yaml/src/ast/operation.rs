@@ -1,7 +1,7 @@
 //! Operators and loops, which extend the reference host's language.
 //!
-//! To add a function, add it to [`Operator`] and its table in this file, to the tables of `yaml/README.md`, and to a
-//! program in `yaml/tests/operators.md`. The compiler then reports where its type and implementation are missing. Any
+//! To add a function, add it to [`Operator`] and its table in this file, to the tables of `crates/yaml/README.md`, and to a
+//! program in `crates/yaml/tests/operators.md`. The compiler then reports where its type and implementation are missing. Any
 //! stage can record the use of an extension with `Diagnostics::extension`. Use `Builtin` only for the reference host's
 //! functions, because that host deploys any other `fn::NAME` as data.
 

@@ -36,7 +36,7 @@ struct Store;
 
 impl SchemaSource for Store {
     fn schema(&self, _: &Descriptor) -> Result<Bytes, String> {
-        Ok(include_str!("../tests/store.json").into())
+        Ok(include_str!("../../tests/store.json").into())
     }
 }
 

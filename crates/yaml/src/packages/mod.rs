@@ -24,7 +24,7 @@ pub(crate) const STACK_REFERENCE: &str = "pulumi:pulumi:StackReference";
 const AWS_NATIVE: &str = "aws-native";
 
 /// The schema of the engine's built-in package, `pulumi`.
-const BUILTIN_SCHEMA: &str = include_str!("packages/pulumi.json");
+const BUILTIN_SCHEMA: &str = include_str!("pulumi.json");
 
 /// Types that are implemented inside language SDKs and not by the provider, with their replacements.
 const SDK_ONLY_TYPES: &[(&str, &str)] = &[

@@ -2,7 +2,7 @@
 //!
 //! A check whose input is missing says so under its own label, and only the cause fails.
 
-mod aws;
+mod account;
 mod report;
 #[cfg(test)]
 mod tests;
@@ -10,6 +10,7 @@ mod tests;
 use std::io::Write;
 
 use anyhow::{Result, ensure};
+use lifecycle::diagnostics::newer;
 
 use self::report::Report;
 use super::plugin_cache::{PluginCache, binary_in, is_this_provider};
@@ -20,11 +21,10 @@ use super::stack::{Lock, Stack};
 use super::state::State;
 use super::{PROGRAM, findings, home, plugin_report, variable};
 use crate::catalog::Catalog;
-use crate::config::lock::{self, Setting};
-use crate::config::redaction;
-use crate::diagnostics::newer;
-use crate::process::clock;
 use crate::process::engine::{self, OLDEST_VERSION};
+use aws::clock;
+use aws::config::lock::{self, Setting};
+use aws::config::redaction;
 
 const GO_PROVIDER: &str = "the Go provider would run";
 const ATTACHED: &str = "the attached provider cannot be identified";
@@ -73,7 +73,7 @@ async fn check(project: Result<Option<Project>>, stacks: &[Stack], catalog: Cata
     }
 
     let Some(project) = report.require("project", project) else {
-        let labels = [&["plugin", "stack", "resources"][..], &aws::LABELS].concat();
+        let labels = [&["plugin", "stack", "resources"][..], &account::LABELS].concat();
         return report.omit(&labels, "the project file was not read");
     };
     if let Some(version) = project.as_ref().and_then(Project::unused_copy) {
@@ -95,7 +95,7 @@ async fn check(project: Result<Option<Project>>, stacks: &[Stack], catalog: Cata
         report.skip("stack", "none is named or selected");
         report.line("settings", "environment only");
         report.omit(&["resources"], "no stack was read");
-        aws::check(None, report).await;
+        account::check(None, report).await;
     }
 }
 
@@ -113,7 +113,7 @@ async fn check_stack(stack: &Stack, lookup: Option<&Lookup>, catalog: Catalog, r
     let has_unknown_types = check_types(stack, catalog, report);
     check_settings(stack, report);
     check_resources(stack, catalog, has_unknown_types, report);
-    aws::check(Some(stack), report).await;
+    account::check(Some(stack), report).await;
 }
 
 /// Fails no check, because the provider also serves engines that it does not support.
@@ -284,5 +284,5 @@ fn check_sst(sst: &Sst, report: &mut Report<impl Write>) {
         report.line("warning", &format!("{finding}.\n{}", sst.recipe(requested.as_ref(), true)));
     }
     report.skip("stack", "only SST can read its settings and its state");
-    report.omit(&[&["resources"][..], &aws::LABELS].concat(), "the stack was not read");
+    report.omit(&[&["resources"][..], &account::LABELS].concat(), "the stack was not read");
 }

@@ -3,8 +3,7 @@
 use std::io::Write;
 
 use anyhow::Result;
-
-use crate::diagnostics::redact::Secrets;
+use lifecycle::diagnostics::redact::Secrets;
 
 const LABEL_WIDTH: usize = 12;
 

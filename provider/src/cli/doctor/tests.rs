@@ -31,7 +31,7 @@ async fn unreadable_settings_are_the_only_failure() {
         let report = printed(&stack(Err(anyhow!("incorrect passphrase")), export)).await;
         assert_eq!(report.matches("FAILED").count(), 1, "{report}");
         assert!(report.starts_with("stack        dev\nstack        FAILED: incorrect passphrase\n"), "{report}");
-        assert_omitted(&report, &[&["protectData", "lock"][..], &aws::LABELS].concat(), UNREAD_SETTINGS);
+        assert_omitted(&report, &[&["protectData", "lock"][..], &account::LABELS].concat(), UNREAD_SETTINGS);
         assert_eq!(report.contains("none needs a step"), export == EMPTY, "{report}");
     }
 }
@@ -42,7 +42,7 @@ async fn invalid_setting_is_the_only_failure() {
     settings.own.insert("protectData".to_owned(), "perhaps".into());
     let report = printed(&stack(Ok(settings), EMPTY)).await;
     assert_eq!(report.matches("FAILED").count(), 1, "{report}");
-    assert_omitted(&report, &[&["protectData"][..], &aws::LABELS].concat(), INVALID_SETTINGS);
+    assert_omitted(&report, &[&["protectData"][..], &account::LABELS].concat(), INVALID_SETTINGS);
 }
 
 #[test]

@@ -1,10 +1,10 @@
 //! The error for a name from the classic `aws` package.
 
 use anyhow::{Error, anyhow};
+use lifecycle::diagnostics::unsupported_types;
 use package_schema::classic_hint;
 
 use crate::cli::schema::Package;
-use crate::diagnostics::unsupported_types;
 
 /// Returns an error that names the equivalent of `name`, which the package lacks. `None` if it may be a misspelling.
 pub(super) fn answer(package: &Package<'_>, name: &str) -> Option<Error> {

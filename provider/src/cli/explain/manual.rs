@@ -85,8 +85,9 @@ fn anchor(title: &str) -> String {
 mod tests {
     #![allow(clippy::unwrap_used, reason = "tests panic on failure")]
 
+    use lifecycle::diagnostics::manual::Topic;
+
     use super::*;
-    use crate::diagnostics::manual::Topic;
 
     #[test]
     fn every_pointer_prints_its_entry_and_the_sections_that_it_links_to() {

@@ -9,9 +9,9 @@ use lowering::package::slim::select_services;
 use super::schema::{Package, decode};
 use page::Source;
 
+mod behavior;
 mod classic;
 mod cloudformation;
-mod lifecycle;
 mod manual;
 mod markdown;
 mod page;

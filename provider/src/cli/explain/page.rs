@@ -1,14 +1,14 @@
 //! The content of a reference page, independent of its presentation. Each `text` is Markdown.
 
 use anyhow::{Result, bail};
+use lifecycle::diagnostics::suggest::closest;
 use metadata::view::Resource;
 use package_schema::classic_note;
 use serde::Serialize;
 use serde_json::Value;
 
-use super::lifecycle;
+use super::behavior;
 use crate::cli::schema::Package;
-use crate::diagnostics::suggest::closest;
 use crate::functions::{Function, actions_by_operation};
 
 #[derive(Serialize)]
@@ -89,7 +89,7 @@ impl Source<'_> {
         if self.package.resources.contains_key(token) {
             page.kind = "resource";
             add_resource(&mut page, spec, (self.resource_by_token)(token));
-            page.add("Import", lifecycle::import(token).unwrap_or(import), Vec::new());
+            page.add("Import", behavior::import(token).unwrap_or(import), Vec::new());
         } else if self.package.functions.contains_key(token) {
             page.kind = "function";
             if let Some(Function::Getter(resource)) = Function::find(token, self.resource_by_token) {
@@ -103,7 +103,7 @@ impl Source<'_> {
             return page;
         }
 
-        let permissions = lifecycle::permissions(token, &actions_by_operation(token, self.resource_by_token));
+        let permissions = behavior::permissions(token, &actions_by_operation(token, self.resource_by_token));
         page.add("Permissions", &permissions, Vec::new());
         page
     }
@@ -160,10 +160,10 @@ impl Source<'_> {
 
 fn add_resource(page: &mut Page, spec: &Value, resource: Option<Resource>) {
     let inputs = properties(&spec["inputProperties"], &spec["requiredInputs"]);
-    let replacement = lifecycle::replacement(&page.token, &inputs);
+    let replacement = behavior::replacement(&page.token, &inputs);
     let mut outputs = properties(&spec["properties"], &Value::Null);
     outputs.retain(|output| spec["inputProperties"][&output.name].is_null());
-    let text = lifecycle::id(&page.token, resource);
+    let text = behavior::id(&page.token, resource);
     let id = Property { name: "id".to_owned(), cfn_name: None, r#type: "string".to_owned(), required: false, text };
     outputs.insert(0, id);
     let names = inputs.iter().map(|input| input.name.as_str());

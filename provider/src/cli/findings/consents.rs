@@ -1,10 +1,11 @@
 //! The resources whose loss a consent still allows. Nothing else shows a consent that was set and then not used.
 
+use aws::config::consent::{self, Consents};
+use lifecycle::model::containers::Container;
+use lifecycle::state::stored::{StoredState, authorship};
+
 use super::records::{Record, Records};
 use super::{Finding, Kind};
-use crate::config::consent::{self, Consents};
-use crate::model::containers::Container;
-use crate::state::stored::{StoredState, authorship};
 
 pub(super) fn find(records: &Records, consents: &Consents) -> Vec<Finding> {
     if consents.digests.is_empty() {

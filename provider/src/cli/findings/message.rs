@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle::diagnostics::commands::{Argument, Pulumi};
+
 use super::{Finding, Findings, Kind};
-use crate::diagnostics::commands::{Argument, Pulumi};
 
 const NOTHING_FOUND: &str = "none needs a step; the state does not show lookups";
 

@@ -19,10 +19,10 @@ use value::Value;
 pub(super) use self::message::{messages, summary};
 use self::records::Record;
 pub(super) use self::records::Records;
-use crate::config::consent::Consents;
-use crate::diagnostics::commands::Pulumi;
-use crate::inputs::autoname::has_generated_name;
-use crate::model::containers::Container;
+use aws::config::consent::Consents;
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::inputs::autoname::has_generated_name;
+use lifecycle::model::containers::Container;
 
 /// In the order of the report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

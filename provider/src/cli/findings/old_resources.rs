@@ -5,21 +5,21 @@
 
 use std::collections::HashMap;
 
+use lifecycle::change::plan::replacement::deletes_first;
+use lifecycle::diagnostics::commands;
+use lifecycle::inputs::autoname::has_generated_name;
+use lifecycle::model::existence;
+use lifecycle::model::names::value_at;
+use lifecycle::operations::advice::collision;
+use lifecycle::state::checkpoint;
+use lifecycle::state::stored::annotations::{MAX_PREVIOUS, RETENTION};
+use lifecycle::state::stored::authorship;
 use metadata::view::Resource;
 use value::Value;
 
 use super::records::{Record, Records};
 use super::{Context, Finding, Kind};
-use crate::change::plan::replacement::deletes_first;
-use crate::diagnostics::commands;
-use crate::inputs::autoname::has_generated_name;
-use crate::lifecycle::advice::collision;
-use crate::model::existence;
-use crate::model::names::value_at;
 use crate::resources::custom;
-use crate::state::checkpoint;
-use crate::state::stored::annotations::{MAX_PREVIOUS, RETENTION};
-use crate::state::stored::authorship;
 
 /// The records of one URN.
 #[derive(Default)]

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
+use lifecycle::state::stored::authorship;
 use metadata::view::Resource;
 use protocol::codec::SECRET_SIGNATURE;
 use serde::Deserialize;
@@ -13,7 +14,6 @@ use value::json::SIGNATURE_KEY;
 use value::{Map, Urn, Value};
 
 use crate::cli::project::PACKAGE;
-use crate::state::stored::authorship;
 
 const STACK_TOKEN: &str = "pulumi:pulumi:Stack";
 

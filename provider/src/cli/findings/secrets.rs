@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::state::{credentials, masks};
 use value::{Map, Value};
 
 use super::records::{Record, Records};
 use super::{Finding, Kind};
-use crate::diagnostics::redact::Secrets;
 use crate::resources::extension;
-use crate::state::{credentials, masks};
 
 /// Names the outputs that have, in clear, a secret of the inputs or a credential that AWS has generated.
 ///

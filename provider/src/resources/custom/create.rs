@@ -1,13 +1,13 @@
 //! Sends the Create event.
 
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::requests::{CreateRequest, CreateResult, Failure};
 use value::Map;
 
 use super::CustomResource;
 use super::invocation::{Call, EventError, new_request};
 use super::messages::{Event, Inputs};
 use super::state::{self, State};
-use crate::diagnostics::redact::Secrets;
-use crate::model::requests::{CreateRequest, CreateResult, Failure};
 
 impl CustomResource<'_> {
     pub(crate) async fn create(self, request: CreateRequest) -> Result<CreateResult, Failure> {

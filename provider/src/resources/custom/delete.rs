@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
+use aws::journal::claims::Key;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::requests::{DeleteRequest, Failure};
 use value::Map;
 
 use super::CustomResource;
 use super::invocation::{Call, EventError, new_request_id};
 use super::messages::{Event, Inputs, Route};
 use super::state::{Creation, Physical, State};
-use crate::aws::journal::claims::Key;
-use crate::diagnostics::redact::Secrets;
-use crate::model::requests::{DeleteRequest, Failure};
 
 /// The default wait for a function that has already failed to respond to Create.
 const ROLLBACK_TIMEOUT: Duration = Duration::from_secs(15 * 60);

@@ -6,10 +6,10 @@
 use std::collections::HashSet;
 use std::sync::{Mutex, PoisonError};
 
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::model::requests::{Code, DiffRequest, Failure};
 use value::{Urn, Value};
 
-use crate::diagnostics::commands::Pulumi;
-use crate::model::requests::{Code, DiffRequest, Failure};
 use crate::resources::inputs::field;
 
 pub(super) const ID: &str = "import-guard";

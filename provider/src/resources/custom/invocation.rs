@@ -7,18 +7,18 @@
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use aws::clock;
+use aws::cloud_control::backoff::poll_delay;
+use aws::services::{MAX_URL_VALIDITY, ObjectLocation, ServiceError};
+use lifecycle::cloud::CloudControl;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::requests::{CheckFailure, Code, Failure};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 use value::{Map, Urn};
 
 use super::CustomResource;
 use super::messages::{Event, Inputs, Response, Route, Status};
 use super::state::{Request, State};
-use crate::aws::cloud_control::CloudControl;
-use crate::aws::cloud_control::backoff::poll_delay;
-use crate::aws::services::{MAX_URL_VALIDITY, ObjectLocation, ServiceError};
-use crate::diagnostics::redact::Secrets;
-use crate::model::requests::{CheckFailure, Code, Failure};
-use crate::process::clock;
 
 /// CloudFormation's default timeout for custom resources.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(60 * 60);

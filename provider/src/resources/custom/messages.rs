@@ -1,10 +1,10 @@
 //! Builds the events and parses the responses of CloudFormation's custom resource protocol.
 
+use aws::services::ObjectLocation;
+use lifecycle::model::requests::CheckFailure;
 use serde_json::{Value as Json, json};
 use value::{Map, Urn, Value};
 
-use crate::aws::services::ObjectLocation;
-use crate::model::requests::CheckFailure;
 use crate::resources::inputs::{invalid, is_unknown, required_string, string, typed};
 
 pub(super) const PROPERTIES: &str = "customResourceProperties";

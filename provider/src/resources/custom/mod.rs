@@ -30,18 +30,17 @@
 //! A run that is killed during an event stores nothing in the state. The next run with the same Pulumi home warns once,
 //! with the physical id or the location of the response, and the user must delete what the function created.
 
+use aws::cloud_control::AwsCloud;
+use aws::journal::claims::Instance;
+use aws::records::RunRecords;
+use aws::services::Services;
+use lifecycle::model::requests::{
+    CheckRequest, CheckResult, Code, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest, ReadResult,
+};
 use tokio_util::sync::CancellationToken;
 use value::{Map, Value};
 
 use super::inputs::{changes, field, recorded};
-use crate::aws::cloud_control::AwsCloud;
-use crate::aws::journal::claims::Instance;
-use crate::aws::records::RunRecords;
-use crate::aws::services::Services;
-use crate::model::requests::{
-    CheckRequest, CheckResult, Code, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest, ReadResult,
-};
-
 use messages::{INPUTS, Inputs};
 use state::{Creation, State};
 

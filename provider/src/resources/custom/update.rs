@@ -1,16 +1,16 @@
 //! Sends the Update events that a state needs, and cleans up after them.
 
+use aws::clock;
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::requests::{Code, Failure, UpdateRequest};
+use lifecycle::operations::advice::held_stack::{self, Unfinished};
 use value::Map;
 
 use super::CustomResource;
 use super::invocation::{Call, EventError, new_request};
 use super::messages::{Event, Inputs, PROPERTIES, Route};
 use super::state::{self, Creation, Physical, State};
-use crate::diagnostics::commands::Pulumi;
-use crate::diagnostics::redact::Secrets;
-use crate::lifecycle::advice::held_stack::{self, Unfinished};
-use crate::model::requests::{Code, Failure, UpdateRequest};
-use crate::process::clock;
 use crate::resources::inputs::changes;
 
 impl CustomResource<'_> {

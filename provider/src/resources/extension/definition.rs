@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle::model::convert::from_cfn::VERBATIM_KEYS;
+use lifecycle::model::dynamic_type;
+use lifecycle::model::requests::{CheckFailure, Failure};
 use metadata::model::{self, AutoName, EqualityHint, Handler, Handlers, NameForm, Tags, TagsStyle, Type};
 use metadata::view::Resource;
 use value::{Map, Value};
 
 use super::{PROPERTIES, TOKEN, TYPE};
-use crate::model::convert::from_cfn::VERBATIM_KEYS;
-use crate::model::dynamic_type;
-use crate::model::requests::{CheckFailure, Failure};
 use crate::resources::inputs::{invalid, required_string, string, typed};
 
 /// Deeper values are free-form JSON.

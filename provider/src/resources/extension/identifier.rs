@@ -1,10 +1,9 @@
 //! Finds changes to the identifier of an `ExtensionResource` whose type the package also has.
 
+use lifecycle::compare::{arn, hints};
+use lifecycle::model::names::value_at;
 use metadata::view::{Resource, Type};
 use value::{Map, Value};
-
-use crate::compare::{arn, hints};
-use crate::model::names::value_at;
 
 /// Returns the CloudFormation paths of the identifier's parts whose value in `news` matches neither the old inputs nor
 /// the outputs.

@@ -2,18 +2,19 @@
 
 use std::sync::Arc;
 
+use aws::cloud_control::AwsCloud;
+use aws::services::Services;
 use cfn::{PropertyPath, ResourceSchema};
+use lifecycle::cloud::CloudControl;
+use lifecycle::inputs::validate::Schema;
+use lifecycle::model::nulls;
+use lifecycle::model::requests::{Failure, ReadRequest, ReadResult};
+use lifecycle::state::checkpoint;
 use value::{Map, Value};
 
 use super::definition::Definition;
 use super::state::{flatten_inputs, nest_inputs};
 use super::{Extension, TYPE};
-use crate::aws::cloud_control::{AwsCloud, CloudControl};
-use crate::aws::services::Services;
-use crate::inputs::validate::Schema;
-use crate::lifecycle::{Failure, ReadRequest, ReadResult};
-use crate::model::nulls;
-use crate::state::checkpoint;
 
 impl Extension {
     pub(super) async fn import(

@@ -11,21 +11,21 @@
 
 use std::sync::Arc;
 
+use aws::cloud_control::AwsCloud;
+use aws::services::Services;
+use lifecycle::Lifecycle;
+use lifecycle::inputs::validate::Schema;
+use lifecycle::model::nulls;
+use lifecycle::model::requests::{
+    ChangeKind, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult,
+    Failure, ReadFound, ReadRequest, ReadResult, Settings, UpdateRequest,
+};
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::records::Records;
 use metadata::view::Resource;
 use value::{Map, Unknown, Value};
 
 use super::inputs::{self, changes, field, is_unknown};
-use crate::aws::cloud_control::AwsCloud;
-use crate::aws::records::RunRecords;
-use crate::aws::services::Services;
-use crate::inputs::validate::Schema;
-use crate::lifecycle::{
-    ChangeKind, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult,
-    Failure, Lifecycle, ReadFound, ReadRequest, ReadResult, Settings, UpdateRequest,
-};
-use crate::model::nulls;
-use crate::model::resource_type::ResourceType;
-
 use definition::Definition;
 use state::{dropped_properties, flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
 
@@ -59,7 +59,7 @@ impl Extension {
         self,
         request: &mut CheckRequest,
         settings: &Settings,
-        records: Option<&RunRecords>,
+        records: Option<&dyn Records>,
     ) -> Result<CheckResult, Failure> {
         let inputs = std::mem::take(&mut request.news);
         let is_incomplete = is_unknown(&inputs, PROPERTIES)
@@ -92,7 +92,7 @@ impl Extension {
         Ok(CheckResult { inputs: nest_inputs(&inputs, checked.inputs), ..checked })
     }
 
-    pub(crate) fn diff(self, request: &DiffRequest, records: Option<&RunRecords>) -> Result<DiffResult, Failure> {
+    pub(crate) fn diff(self, request: &DiffRequest, records: Option<&dyn Records>) -> Result<DiffResult, Failure> {
         let (olds, news) = (inputs::recorded(&request.olds, request.old_inputs.as_ref())?, &request.news);
         let type_changed = !changes(&[TYPE], olds, news).is_empty();
         let mut diff = match type_changed || is_unknown(news, PROPERTIES) {
@@ -113,7 +113,7 @@ impl Extension {
         self,
         request: &DiffRequest,
         old_inputs: &Map,
-        records: Option<&RunRecords>,
+        records: Option<&dyn Records>,
     ) -> Result<DiffResult, Failure> {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
         let (mut definition, olds) = (Definition::parse(&request.news)?, flatten_state(&request.olds));
@@ -153,7 +153,7 @@ impl Extension {
     pub(crate) async fn create(
         self,
         request: CreateRequest,
-        records: &RunRecords,
+        records: &dyn Records,
         cloud: &AwsCloud,
     ) -> Result<CreateResult, Failure> {
         if request.preview {
@@ -171,7 +171,7 @@ impl Extension {
     pub(crate) async fn read(
         self,
         request: ReadRequest,
-        records: &RunRecords,
+        records: &dyn Records,
         cloud: &AwsCloud,
         services: &Services,
     ) -> Result<ReadResult, Failure> {
@@ -192,7 +192,7 @@ impl Extension {
         inputs: &Map,
         request: ReadRequest,
         schema: Option<Arc<Schema>>,
-        records: Option<&RunRecords>,
+        records: Option<&dyn Records>,
         cloud: &AwsCloud,
     ) -> Result<ReadResult, Failure> {
         let found = Lifecycle::new(ResourceType { resource, settings: self.settings }, &schema, records)
@@ -208,7 +208,7 @@ impl Extension {
     pub(crate) async fn update(
         self,
         request: UpdateRequest,
-        records: &RunRecords,
+        records: &dyn Records,
         cloud: &AwsCloud,
     ) -> Result<Map, Failure> {
         if request.preview {
@@ -259,7 +259,7 @@ impl Extension {
     }
 
     /// The program defines the type, so the embedded schema of the same name does not apply.
-    fn lifecycle(self, resource: Resource, records: Option<&RunRecords>) -> Lifecycle<'_> {
+    fn lifecycle(self, resource: Resource, records: Option<&dyn Records>) -> Lifecycle<'_> {
         Lifecycle::new(ResourceType { resource, settings: self.settings }, &None::<Arc<Schema>>, records)
     }
 }

@@ -3,14 +3,14 @@
 //! The stored format is the Go provider's: inputs hold the desired state under `properties`, and the state holds the live
 //! model under `outputs`, beside the provider's own `__` keys.
 
+use lifecycle::model::requests::Failure;
+use lifecycle::state::checkpoint;
+use lifecycle::state::stored::StoredState;
+use lifecycle::state_keys::is_reserved;
 use value::{Map, Value};
 
 use super::{OUTPUTS, PROPERTIES};
-use crate::model::requests::Failure;
 use crate::resources::inputs::field;
-use crate::state::checkpoint;
-use crate::state::stored::StoredState;
-use crate::state_keys::is_reserved;
 
 pub(super) fn flatten_inputs(inputs: &Map) -> Map {
     entries(field(inputs, PROPERTIES))

@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
+use aws::cloud_control::notices::NoticeKind;
+use aws::services::{LiveObject, ObjectLocation, ServiceError};
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::requests::{Code, Failure};
 use tokio::time::Instant;
 use value::Urn;
 
 use super::BucketObject;
-use crate::aws::cloud_control::notices::NoticeKind;
-use crate::aws::services::{LiveObject, ObjectLocation, ServiceError};
-use crate::diagnostics::commands::Pulumi;
-use crate::diagnostics::redact::Secrets;
-use crate::model::requests::{Code, Failure};
 
 /// One Create, Read, Update or Delete.
 pub(super) struct Call<'a> {

@@ -1,14 +1,14 @@
 //! Deletes the versions of an object that this resource wrote. An imported object is deleted by key instead.
 
+use aws::cloud_control::notices::NoticeKind;
+use aws::journal::claims::{Instance, Key};
+use aws::services::{LiveObject, ObjectLocation, ServiceError};
+use lifecycle::model::requests::{DeleteRequest, Failure};
 use value::Map;
 
 use super::BucketObject;
 use super::call::{Call, failure};
 use super::state::{NULL_VERSION, Ownership, State, Write};
-use crate::aws::cloud_control::notices::NoticeKind;
-use crate::aws::journal::claims::{Instance, Key};
-use crate::aws::services::{LiveObject, ObjectLocation, ServiceError};
-use crate::model::requests::{DeleteRequest, Failure};
 
 impl BucketObject<'_> {
     pub(crate) async fn delete(self, request: DeleteRequest, outputs: &Map) -> Result<(), Failure> {

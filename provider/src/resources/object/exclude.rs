@@ -4,9 +4,9 @@
 //! files that it was meant for would be uploaded.
 
 use glob::{MatchOptions, Pattern};
+use lifecycle::model::requests::CheckFailure;
 use value::{Map, Value};
 
-use crate::model::requests::CheckFailure;
 use crate::resources::inputs::{field, invalid, typed};
 
 pub(super) const EXCLUDE: &str = "exclude";

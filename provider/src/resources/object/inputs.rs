@@ -1,12 +1,12 @@
 //! Parses and validates the inputs.
 
+use lifecycle::model::requests::CheckFailure;
 use serde::{Deserialize, Serialize};
 use value::{Archive, Asset, Map, Unknown, Value};
 
 use super::exclude::{EXCLUDE, Patterns};
 use super::files::zip_path;
 use super::settings::{self, Settings};
-use crate::model::requests::CheckFailure;
 use crate::resources::inputs::{field, invalid, is_unknown, required_string, typed};
 
 pub(super) const BUCKET: &str = "bucket";

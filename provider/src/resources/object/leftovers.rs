@@ -3,11 +3,12 @@
 //! S3 does not show who started a multipart upload. One is ours if the journal has its ID, or if its key was generated
 //! for this resource.
 
+use aws::cloud_control::notices::NoticeKind;
+use aws::journal::uploads::Entry;
+use aws::services::{ObjectLocation, ServiceError};
+
 use super::call::Call;
 use super::plan::key_prefix;
-use crate::aws::cloud_control::notices::NoticeKind;
-use crate::aws::journal::uploads::Entry;
-use crate::aws::services::{ObjectLocation, ServiceError};
 
 impl Call<'_> {
     /// Cleans up after this resource's uploads in the journal. Failures are warnings.

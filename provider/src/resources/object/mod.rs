@@ -12,17 +12,16 @@
 //! | `call`, `upload`, `leftovers` | deadlines and errors; one upload; clean-up after a killed one |
 //! | `write`, `read`, `delete` | the operations |
 
+use aws::cloud_control::AwsCloud;
+use aws::journal::claims::{Claims, Instance};
+use aws::journal::uploads::Uploads;
+use aws::services::Services;
+use lifecycle::model::requests::{CheckFailure, CheckRequest, CheckResult, DiffRequest, DiffResult, Failure};
+use lifecycle::state::secrets::secret_if;
 use tokio_util::sync::CancellationToken;
 use value::{Map, Unknown, Urn, Value};
 
 use super::inputs::{changes, field, invalid};
-use crate::aws::cloud_control::AwsCloud;
-use crate::aws::journal::claims::{Claims, Instance};
-use crate::aws::journal::uploads::Uploads;
-use crate::aws::services::Services;
-use crate::model::requests::{CheckFailure, CheckRequest, CheckResult, DiffRequest, DiffResult, Failure};
-use crate::state::secrets::secret_if;
-
 use exclude::EXCLUDE;
 use inputs::{DIGEST, Inputs, SOURCE};
 use state::State;

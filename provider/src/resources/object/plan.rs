@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use lifecycle::model::ignore_changes::IgnoreChanges;
+use lifecycle::model::requests::{ChangeKind, DiffResult};
 use value::{ArchiveSource, AssetSource};
 
 use super::inputs::{BUCKET, Inputs, KEY, SOURCE, Source};
 use super::state::State;
-use crate::model::ignore_changes::IgnoreChanges;
-use crate::model::requests::{ChangeKind, DiffResult};
 
 const MAX_NAME_LENGTH: usize = 64;
 const MAX_EXTENSION_LENGTH: usize = 16;

@@ -2,6 +2,9 @@
 //!
 //! An import downloads the object once, so that an asset with the same bytes causes no upload. Neither reads the ACL.
 
+use aws::services::{LiveObject, ObjectLocation};
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::requests::{Failure, ReadFound, ReadRequest, ReadResult};
 use value::Map;
 
 use super::BucketObject;
@@ -10,9 +13,6 @@ use super::inputs::{BUCKET, KEY};
 use super::settings::{KMS_KEY, Settings};
 use super::state::{self, Ownership, Record, State, Write};
 use super::write::random_id;
-use crate::aws::services::{LiveObject, ObjectLocation};
-use crate::diagnostics::redact::Secrets;
-use crate::model::requests::{Failure, ReadFound, ReadRequest, ReadResult};
 
 impl BucketObject<'_> {
     pub(crate) async fn read(self, request: ReadRequest) -> Result<ReadResult, Failure> {

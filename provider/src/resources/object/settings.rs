@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use aws::services::{LiveObject, escape};
+use lifecycle::model::requests::{ChangeKind, CheckFailure};
+use lifecycle::state::secrets::secret_if;
 use serde::{Deserialize, Serialize};
 use value::{Map, Value};
 
 use super::inputs::{UNKNOWN, string};
-use crate::aws::services::{LiveObject, escape};
-use crate::model::requests::{ChangeKind, CheckFailure};
 use crate::resources::inputs::{field, invalid, is_unknown, typed};
-use crate::state::secrets::secret_if;
 
 const ACL: &str = "acl";
 const BUCKET_KEY: &str = "bucketKeyEnabled";

@@ -1,17 +1,17 @@
 //! The stored state, and the rule for which objects are ours.
 
+use aws::services::{LiveObject, ObjectLocation, Revision};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::model::requests::{Code, Failure};
+use lifecycle::state::secrets::secret_if;
+use lifecycle::state_keys::OBJECT;
 use serde::{Deserialize, Serialize};
 use value::{Map, Unknown, Value};
 
 use super::inputs::{BUCKET, Inputs, KEY, Secrecy, UNKNOWN};
 use super::settings::Settings;
-use crate::aws::services::{LiveObject, ObjectLocation, Revision};
-use crate::diagnostics::commands::Pulumi;
-use crate::model::requests::{Code, Failure};
-use crate::state::secrets::secret_if;
-use crate::state_keys::OBJECT;
 
 const SHA256: &str = "sha256";
 const VERSION: &str = "versionId";

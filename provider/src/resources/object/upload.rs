@@ -2,19 +2,19 @@
 
 use std::time::Duration;
 
+use aws::cloud_control::notices::NoticeKind;
+use aws::journal::uploads::{Entry, Record};
+use aws::services::{Attributes, Condition, ObjectLocation, Revision, ServiceError, UploadedPart};
 use bytes::Bytes;
 use futures_util::StreamExt as _;
 use futures_util::stream::FuturesUnordered;
+use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::model::requests::{Code, Failure};
 use tokio::sync::mpsc::Receiver;
 
 use super::call::{Call, concurrent_write, failure_in};
 use super::content::{self, Part, Tail, Task};
 use super::inputs::{Source, source_failure};
-use crate::aws::cloud_control::notices::NoticeKind;
-use crate::aws::journal::uploads::{Entry, Record};
-use crate::aws::services::{Attributes, Condition, ObjectLocation, Revision, ServiceError, UploadedPart};
-use crate::diagnostics::commands::Pulumi;
-use crate::model::requests::{Code, Failure};
 
 /// With one part in the queue and one being filled, an upload holds five parts.
 const MAX_PARALLEL_PARTS: usize = 3;

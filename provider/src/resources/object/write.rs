@@ -1,5 +1,12 @@
 //! Implements Create and Update.
 
+use aws::cloud_control::notices::NoticeKind;
+use aws::journal::uploads::Uploads;
+use aws::services::{Attributes, Condition, LiveObject, ObjectLocation};
+use lifecycle::diagnostics::commands::{self, Pulumi};
+use lifecycle::diagnostics::manual::Topic;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::requests::{Code, CreateRequest, CreateResult, Failure, UpdateRequest};
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 use value::{Map, Urn};
@@ -11,13 +18,6 @@ use super::plan::{self, generated_key, key_prefix};
 use super::settings::{self, Settings};
 use super::state::{self, Ownership, Record, State, Write};
 use super::upload::Upload;
-use crate::aws::cloud_control::notices::NoticeKind;
-use crate::aws::journal::uploads::Uploads;
-use crate::aws::services::{Attributes, Condition, LiveObject, ObjectLocation};
-use crate::diagnostics::commands::{self, Pulumi};
-use crate::diagnostics::manual::Topic;
-use crate::diagnostics::redact::Secrets;
-use crate::model::requests::{Code, CreateRequest, CreateResult, Failure, UpdateRequest};
 
 impl BucketObject<'_> {
     pub(crate) async fn create(self, request: CreateRequest) -> Result<CreateResult, Failure> {

@@ -1,5 +1,7 @@
 //! InspectChange and Update.
 
+use lifecycle::model::place::Object;
+use lifecycle::state::stored::StoredState;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use tonic::{Request, Status};
@@ -7,9 +9,7 @@ use value::Map;
 
 use super::olds;
 use super::resource::{Resource, field, reject_failures, state};
-use crate::model::place::Object;
 use crate::rpc::{Field, decode};
-use crate::state::stored::StoredState;
 
 /// The two sides of a change, after Check.
 pub(super) struct Change {

@@ -3,16 +3,15 @@
 //! After Create, the engine overwrites the properties with the result of Get. After any later deployment it stores the
 //! program's properties alone. It never stores empty lists or objects.
 
+use lifecycle::model::marks::Mark;
+use lifecycle::model::place::{Object, present};
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::model::writes;
+use lifecycle::state::adoption::{Adoption, Gap};
+use lifecycle::state::import;
+use lifecycle::state::shared_lists::Ownership;
 use metadata::view::Resource;
 use value::{Map, Value};
-
-use crate::model::marks::Mark;
-use crate::model::place::{Object, present};
-use crate::model::resource_type::ResourceType;
-use crate::model::writes;
-use crate::state::adoption::{Adoption, Gap};
-use crate::state::import;
-use crate::state::shared_lists::Ownership;
 
 /// Added to a result of Get that has no string output. No type has a property of this name.
 pub(super) const ID: &str = "id";

@@ -3,6 +3,9 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use aws::journal::claims::Key;
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::state::checkpoint;
 use protocol::codec::{DecodeOptions, EncodeOptions, Secrets, encode};
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
@@ -12,11 +15,8 @@ use value::{Map, Unknown, Value};
 
 use super::configuration::ensure_configured;
 use super::olds;
-use crate::aws::journal::claims::Key;
-use crate::model::resource_type::ResourceType;
 use crate::resources::Kind;
 use crate::rpc::{Field, Provider, decode, status};
-use crate::state::checkpoint;
 
 /// The property that holds a resource's logical name.
 pub(super) const NAME: &str = "name";

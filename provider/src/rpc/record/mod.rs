@@ -20,12 +20,12 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use aws::cloud_control::tap::{self, Observed};
+use aws::config::keys;
 use protocol::status::Detail;
 use serde_json::{Value as Json, json};
 use tonic::{Code, Status};
 
-use crate::aws::cloud_control::tap::{self, Observed};
-use crate::config::keys;
 use redact::Redactor;
 
 pub(super) use json::ToJson;

@@ -2,18 +2,17 @@
 //!
 //! A value keeps its number for the life of the process, so the log can be replayed. Secret strings and numbers, the
 //! leaves of secret JSON strings, and configured credentials are redacted. Keys, booleans and nulls are not secrets,
-//! and the wrappers of reserved keys such as the checkpoint do not count. See also [`crate::diagnostics::redact`].
+//! and the wrappers of reserved keys such as the checkpoint do not count. See also [`lifecycle::diagnostics::redact`].
 
 use std::collections::HashMap;
 
+use lifecycle::diagnostics::redact::document;
+use lifecycle::diagnostics::redact::matcher::{MIN_SECRET_LENGTH, SecretMatcher};
+use lifecycle::state_keys;
 use protocol::codec::SECRET_SIGNATURE;
 use serde_json::{Value as Json, json};
 use value::Unknown;
 use value::json::SIGNATURE_KEY;
-
-use crate::diagnostics::redact::document;
-use crate::diagnostics::redact::matcher::{MIN_SECRET_LENGTH, SecretMatcher};
-use crate::state_keys;
 
 /// Shorter secrets could match ordinary property names.
 const MIN_LENGTH_IN_KEYS: usize = 8;

@@ -3,13 +3,13 @@
 //! Such a value need not equal any known secret: a password may have been rotated in AWS. The log has no schema, so
 //! names match regardless of case and punctuation, and a secret in one list element covers that path in all elements.
 
+use lifecycle::model::resource_type::is_extension;
+use lifecycle::state::credentials;
+use lifecycle::state::stored::logged;
+use lifecycle::state_keys;
 use serde_json::{Value as Json, json};
 
 use super::redact::{Redactor, secret_content, unwrapped};
-use crate::model::resource_type::is_extension;
-use crate::state::credentials;
-use crate::state::stored::logged;
-use crate::state_keys;
 
 /// The properties of `ExtensionResource` that hold its inputs and its outputs.
 const MODELS: [&str; 2] = ["properties", "outputs"];

@@ -1,6 +1,6 @@
 //! An item of a shared list is removed only if a program is known to have dropped it.
 
-use provider::state::checkpoint;
+use lifecycle::state::checkpoint;
 use serde_json::{Value as Json, json};
 
 use super::driver::{Outcome, Resource, Stack, resource, role};
@@ -115,7 +115,7 @@ fn exclusive_list_needs_no_answer_and_an_invalid_answer_is_rejected() {
     stack.up(&api(&["queue"])).succeeds();
     assert_eq!(live(&stack), ["queue"]);
 
-    let failures = provider::config::check::failures(&props(json!({"unlistedItems": {"a": "stay"}})));
+    let failures = aws::config::check::failures(&props(json!({"unlistedItems": {"a": "stay"}})));
     assert!(failures[0].reason.contains("'unlistedItems.a': expected keep or remove"), "{failures:?}");
 }
 

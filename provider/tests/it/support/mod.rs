@@ -1,15 +1,11 @@
 //! Test doubles and sample data that the tests share.
 
-pub mod deployment;
 pub mod engine;
-pub mod fake_cloud;
-pub mod handler;
-pub mod lifecycle;
-pub mod models;
-pub mod random;
-pub mod record;
 pub mod recording;
-pub mod rng;
-pub mod samples;
 pub mod server;
-pub mod values;
+
+#[path = "../../../../crates/lifecycle/tests/it/support/mod.rs"]
+#[allow(dead_code, reason = "the tests of the rules use the rest")]
+mod rules;
+
+pub use rules::{calls, deployment, fake_cloud, handler, models, random, rng, samples, values};

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl, CreateFailure};
-use provider::state::outline::Outline;
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl, CreateFailure};
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 
 use super::script::{Harness, operation};

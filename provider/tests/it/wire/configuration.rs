@@ -80,7 +80,7 @@ async fn every_warning_of_a_call_is_shown_in_one_message() {
     let engine = crate::support::engine::RecordingEngine::default();
     let address = engine.listen().await;
     let catalog =
-        Catalog { resource: generated::resource, schema: crate::support::lifecycle::embedded_schema, ..Catalog::EMPTY };
+        Catalog { resource: generated::resource, schema: crate::support::calls::embedded_schema, ..Catalog::EMPTY };
     let cancel = tokio_util::sync::CancellationToken::new();
     let provider = Provider::new(catalog, EngineClient::attached(&address), &cancel, |_| None);
     provider.configure(configure(&format!("http://{address}"), json!({}))).await.unwrap();

@@ -1,9 +1,9 @@
 //! Deletions that fail, and deletions that must be skipped.
 
+use lifecycle::cloud::CloudControl as _;
+use lifecycle::cloud::receipt::RecordedCreate;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::aws::cloud_control::CloudControl as _;
-use provider::aws::cloud_control::tracking::RecordedCreate;
 use serde_json::json;
 use tonic::Request;
 

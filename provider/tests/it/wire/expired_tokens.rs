@@ -2,11 +2,11 @@
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use aws::cloud_control::client::Client;
+use aws::cloud_control::sdk::SdkApi;
 use futures_util::future::join_all;
-use provider::aws::cloud_control::client::Client;
-use provider::aws::cloud_control::sdk::SdkApi;
-use provider::aws::cloud_control::{CloudControl as _, CloudErrorKind};
-use provider::state::outline::Outline;
+use lifecycle::cloud::{CloudControl as _, CloudErrorKind};
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 
 use super::http_responses::{DONE, MODEL, RUNNING, client, configuration, operation};

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use provider::aws::cloud_control::client::Client;
-use provider::aws::cloud_control::failure::Location;
-use provider::aws::cloud_control::sdk::SdkApi;
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl, CloudErrorKind, Operation};
-use provider::aws::identity;
-use provider::config::{self, Configuration};
-use provider::state::outline::Outline;
+use aws::cloud_control::client::Client;
+use aws::cloud_control::failure::Location;
+use aws::cloud_control::sdk::SdkApi;
+use aws::config::{self, Configuration};
+use aws::identity;
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl, CloudErrorKind, Operation};
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 
@@ -39,10 +39,10 @@ pub fn configuration(url: &str, more: &[(&str, &str)]) -> Configuration {
 
 pub async fn client(configuration: &Configuration) -> Client<SdkApi> {
     struct Silent;
-    impl provider::aws::cloud_control::notices::Notices for Silent {
+    impl aws::cloud_control::notices::Notices for Silent {
         fn show<'a>(
             &'a self,
-            _: provider::aws::cloud_control::notices::NoticeKind,
+            _: aws::cloud_control::notices::NoticeKind,
             _: &'a str,
             _: &'a str,
         ) -> std::pin::Pin<Box<dyn Future<Output = ()> + Send + 'a>> {

@@ -1,7 +1,8 @@
 //! Identifiers survive retries and interruptions. Uses a virtual clock.
 
-use provider::inputs::autoname::origin::{CheckedName, NameOrigin};
 use std::time::Duration;
+
+use lifecycle::inputs::autoname::origin::{CheckedName, NameOrigin};
 
 use super::ownership::{HOUR, create};
 use super::script::Harness;
@@ -87,7 +88,7 @@ async fn a_throttled_create_is_not_repeated_if_its_resource_exists() {
     let harness = Harness::with_journal(&format!("{}{rest}", throttled("q-0a1b2c3")), folder.path());
     let name =
         CheckedName { property: "queueName".to_owned(), name: "q-0a1b2c3".into(), origin: NameOrigin::Generated };
-    harness.records.set_name(super::script::URN, Some(name));
+    harness.records.steps.with(super::script::URN, |step| step.name = Some(name));
     assert_eq!(create(&harness, HOUR).await.0, "partial q-0a1b2c3");
     harness.calls();
 }

@@ -1,12 +1,11 @@
 //! Accounts and credentials through the real AWS SDK.
 
+use aws::config;
+use aws::identity::IdentityError;
 use futures_util::future::join_all;
-use provider::aws::cloud_control::CloudControl as _;
-use provider::aws::identity::IdentityError;
-use provider::config;
+use lifecycle::cloud::CloudControl as _;
 
-use super::http_responses::connect;
-use super::http_responses::{client, configuration, operation};
+use super::http_responses::{client, configuration, connect, operation};
 use super::server::{Reply, Server};
 
 fn xml(status: u16, body: &str) -> Reply {

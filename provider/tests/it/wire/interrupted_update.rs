@@ -1,9 +1,9 @@
 //! Updates with an unknown outcome.
 
+use lifecycle::cloud::CloudControl as _;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use protocol::status::Detail;
-use provider::aws::cloud_control::CloudControl as _;
 use serde_json::{Value as Json, json};
 use tokio::time::{Duration, sleep};
 use tonic::{Code, Request};

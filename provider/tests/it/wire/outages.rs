@@ -2,14 +2,13 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::{CloudControl as _, CloudErrorKind};
-use provider::config::Configuration;
-use provider::state::outline::Outline;
+use aws::config::Configuration;
+use lifecycle::cloud::{CloudControl as _, CloudErrorKind};
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 use tokio::net::TcpSocket;
 
-use super::http_responses::connect;
-use super::http_responses::{DONE, MODEL, RUNNING, client, configuration, operation};
+use super::http_responses::{DONE, MODEL, RUNNING, client, configuration, connect, operation};
 use super::server::{Reply, Server};
 
 fn gateway_page() -> Reply {

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl, CloudErrorKind};
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl, CloudErrorKind};
 use serde_json::json;
 
 use super::script::{Harness, operation};

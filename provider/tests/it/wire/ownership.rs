@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure};
-use provider::state::outline::Outline;
+use lifecycle::cloud::{CloudControl, CloudError, CreateFailure};
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 
 use super::script::{Harness, operation};

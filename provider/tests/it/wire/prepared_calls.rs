@@ -3,15 +3,14 @@
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
+use aws::cloud_control::api::{Api as _, Mutation};
+use aws::cloud_control::sdk::SdkApi;
 use aws_sdk_cloudcontrol::Client;
 use aws_sdk_cloudcontrol::config::interceptors::BeforeTransmitInterceptorContextRef;
 use aws_sdk_cloudcontrol::config::{ConfigBag, Credentials, Intercept, Region, RuntimeComponents};
 use aws_sdk_cloudcontrol::error::BoxError;
-use provider::aws::cloud_control::api::{Api as _, Mutation};
-use provider::aws::cloud_control::sdk::SdkApi;
 
-use super::http_responses::connect;
-use super::http_responses::{DONE, configuration};
+use super::http_responses::{DONE, configuration, connect};
 use super::server::{Reply, Server};
 
 /// Collects the names of the interceptors and the types of the settings of each request.

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl, CreateFailure, Operation};
-use provider::diagnostics::redact::Secrets;
-use provider::state::outline::Outline;
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl, CreateFailure, Operation};
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 use value::Value;
 

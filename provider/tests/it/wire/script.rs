@@ -5,15 +5,15 @@ use std::pin::Pin;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use provider::aws::cloud_control::api::{Api, Mutation, RequestError};
-use provider::aws::cloud_control::client::Client;
-use provider::aws::cloud_control::event::{Event, Hook, Status};
-use provider::aws::cloud_control::failure::Location;
-use provider::aws::cloud_control::notices::{NoticeKind, Notices, Once};
-use provider::aws::cloud_control::{CloudErrorKind, Operation};
-use provider::aws::journal::{Journal, Place};
-use provider::aws::records::RunRecords;
-use provider::diagnostics::redact::Secrets;
+use aws::cloud_control::api::{Api, Mutation, RequestError};
+use aws::cloud_control::client::Client;
+use aws::cloud_control::failure::Location;
+use aws::cloud_control::notices::{NoticeKind, Notices, Once};
+use aws::journal::{Journal, Place};
+use aws::records::RunRecords;
+use lifecycle::cloud::event::{Event, Hook, Status};
+use lifecycle::cloud::{CloudErrorKind, Operation};
+use lifecycle::diagnostics::redact::Secrets;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 

@@ -2,15 +2,14 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::CloudControl as _;
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::lifecycle::UpdateRequest;
+use lifecycle::cloud::CloudControl as _;
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::model::requests::UpdateRequest;
 
 use super::models;
 use super::script::{Harness, URN, operation};
 use super::waiting::first_line;
-
-use crate::support::lifecycle::update;
+use crate::support::calls::update;
 
 #[tokio::test(start_paused = true)]
 async fn custom_timeout_covers_the_whole_operation() {

@@ -93,7 +93,7 @@ impl Arguments {
             ensure!(self.only.contains(&Part::Large), "--rows selects rows of the part large; add that part");
             ensure!(
                 !large::selected(std::slice::from_ref(filter)).is_empty(),
-                "no row contains `{filter}`; see tests/src/scenarios/bench/large.rs for their names"
+                "no row contains `{filter}`; see tests/src/scenarios/bench/large/mod.rs for their names"
             );
         }
         if let Some(chart) = &self.chart {

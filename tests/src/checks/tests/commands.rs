@@ -26,16 +26,15 @@ fn assembles_command(literal: &str) -> bool {
 
 #[test]
 fn no_message_assembles_a_command() {
-    let source = repository().join("provider/src");
-    let own = literals::below(&source.join("diagnostics/commands.rs")).unwrap();
+    let own = literals::below(&repository().join("crates/lifecycle/src/diagnostics/commands")).unwrap();
     assert!(own.iter().any(|literal| assembles_command(literal)));
 
-    let mut others = literals::below(&source).unwrap();
+    let mut others = literals::of_provider().unwrap();
     for literal in &own {
         others.remove(others.iter().position(|other| other == literal).unwrap());
     }
     others.retain(|literal| assembles_command(literal));
-    assert!(others.is_empty(), "format these with provider/src/diagnostics/commands.rs: {others:#?}");
+    assert!(others.is_empty(), "format these with crates/lifecycle/src/diagnostics/commands/mod.rs: {others:#?}");
 }
 
 #[test]

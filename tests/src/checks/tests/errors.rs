@@ -50,5 +50,5 @@ fn entries(page: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the provider's string literals, excluding tests.
 fn provider_literals() -> Vec<String> {
-    literals::below(&repository().join("provider/src")).unwrap()
+    literals::of_provider().unwrap()
 }

@@ -85,7 +85,7 @@ fn product_code_includes_no_file_of_another_crate() {
     let crates = || ALLOWED.iter().map(|(name, _)| *name);
     let mut violations = Vec::new();
     let mut count = 0;
-    for name in crates().filter(|name| !["demo", "tests"].contains(name)) {
+    for name in crates().filter(|name| !name.starts_with("tests")) {
         let mut includes = Includes::default();
         for file in ["src/lib.rs", "src/main.rs", "build.rs"].map(|file| root.join(name).join(file)) {
             if file.is_file() {

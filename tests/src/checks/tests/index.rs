@@ -3,7 +3,7 @@
 use std::fs;
 
 use super::manual::files;
-use crate::checks::architecture::ALLOWED;
+use crate::checks::architecture::crate_of;
 use crate::harness::binaries::repository;
 
 const USERS_INDEX: &str = "docs/README.md";
@@ -11,14 +11,17 @@ const MAINTAINERS_INDEX: &str = "CONTRIBUTING.md";
 
 /// Returns the pages that may list `page`, of which one must. It is empty for a page that needs no entry.
 fn indexes(page: &str) -> Vec<String> {
-    let is_crate = |folder: &str| ALLOWED.iter().any(|(name, _)| *name == folder);
     match Vec::from_iter(page.split('/')).as_slice() {
         ["docs", "README.md"] => Vec::new(),
         ["docs", "dev" | "decisions", ..] => vec![MAINTAINERS_INDEX.to_owned()],
         ["docs", ..] => vec![USERS_INDEX.to_owned()],
-        [folder, "README.md"] if is_crate(folder) => vec![USERS_INDEX.to_owned()],
-        [folder, "docs", ..] if is_crate(folder) => vec![USERS_INDEX.to_owned(), format!("{folder}/README.md")],
-        _ => Vec::new(),
+        _ => match crate_of(page) {
+            Some((_, "README.md")) => vec![USERS_INDEX.to_owned()],
+            Some((folder, path)) if path.starts_with("docs/") => {
+                vec![USERS_INDEX.to_owned(), format!("{folder}/README.md")]
+            }
+            _ => Vec::new(),
+        },
     }
 }
 
@@ -46,10 +49,10 @@ fn each_kind_of_page_has_its_index() {
     assert_eq!(indexes("docs/user/ci.md"), [USERS_INDEX]);
     assert_eq!(indexes("docs/dev/manual.md"), [MAINTAINERS_INDEX]);
     assert_eq!(indexes("docs/decisions/README.md"), [MAINTAINERS_INDEX]);
-    assert_eq!(indexes("yaml/README.md"), [USERS_INDEX]);
+    assert_eq!(indexes("crates/yaml/README.md"), [USERS_INDEX]);
     assert_eq!(indexes("emulator/docs/admin.md"), [USERS_INDEX, "emulator/README.md"]);
     assert!(indexes("emulator/data/README.md").is_empty());
 
-    assert!(links_to(USERS_INDEX, "yaml/README.md"));
+    assert!(links_to(USERS_INDEX, "crates/yaml/README.md"));
     assert!(!links_to(USERS_INDEX, "Cargo.toml"));
 }

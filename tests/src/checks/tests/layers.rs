@@ -6,9 +6,20 @@ use std::path::{Path, PathBuf};
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 
+use crate::checks::architecture::PROVIDER;
 use crate::harness::binaries::repository;
 
-const LAYERED_CRATES: [&str; 7] = ["codegen", "converter", "emulator", "lowering", "provider", "ubx", "yaml"];
+const LAYERED_CRATES: [&str; 9] = [
+    "codegen",
+    "crates/aws",
+    "crates/converter",
+    "crates/lifecycle",
+    "crates/lowering",
+    "crates/ubx",
+    "crates/yaml",
+    "emulator",
+    "provider",
+];
 
 /// The modules in the first column of the table, lowest first.
 fn layers(lib: &str) -> Vec<&str> {
@@ -105,9 +116,13 @@ fn scanner_finds_grouped_relative_and_inline_imports() {
 /// The keys are constants, so a module that reads or writes one has to name it.
 #[test]
 fn only_the_three_state_parsers_name_reserved_keys() {
-    const PARSERS: [&str; 3] = ["state/stored/", "resources/custom/state/", "resources/object/state.rs"];
-    let source = repository().join("provider/src");
-    let (mut pending, mut users) = (vec![source.clone()], Vec::new());
+    const PARSERS: [&str; 3] = [
+        "crates/lifecycle/src/state/stored/",
+        "provider/src/resources/custom/state/",
+        "provider/src/resources/object/state.rs",
+    ];
+    let source = repository();
+    let (mut pending, mut users) = (Vec::from(PROVIDER.map(|folder| source.join(folder).join("src"))), Vec::new());
     while let Some(path) = pending.pop() {
         if path.is_dir() {
             pending.extend(fs::read_dir(path).unwrap().map(|entry| entry.unwrap().path()));
@@ -121,7 +136,7 @@ fn only_the_three_state_parsers_name_reserved_keys() {
             users.push(path.strip_prefix(&source).unwrap().to_string_lossy().replace('\\', "/"));
         }
     }
-    assert!(users.contains(&"state/stored/mod.rs".to_owned()), "{users:?}");
+    assert!(users.contains(&"crates/lifecycle/src/state/stored/mod.rs".to_owned()), "{users:?}");
     users.retain(|user| !PARSERS.iter().any(|parser| user.starts_with(parser)));
     assert_eq!(users, Vec::<String>::new());
 }

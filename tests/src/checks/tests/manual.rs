@@ -29,7 +29,9 @@ fn pages() -> Vec<(PathBuf, String)> {
 #[test]
 fn pages_beside_the_code_are_checked() {
     let files = files();
-    for page in ["README.md", "scripts/README.md", "docs/user/errors.md", "emulator/docs/admin.md", "yaml/README.md"] {
+    for page in
+        ["README.md", "scripts/README.md", "docs/user/errors.md", "emulator/docs/admin.md", "crates/yaml/README.md"]
+    {
         assert!(files.iter().any(|file| file == page), "{page} is not found");
     }
     assert!(!files.iter().any(|file| file.starts_with("generated/report/")));

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 
 use super::manual::{anchors, files, prose};
-use crate::checks::architecture::ALLOWED;
+use crate::checks::architecture::crate_of;
 use crate::harness::binaries::repository;
 
 /// The pages that `explain` prints.
@@ -36,14 +36,15 @@ impl Mention<'_> {
 
 /// Whether a file is a script or the code of a program, and not a test.
 fn is_shipped(file: &str) -> bool {
-    let is_program = |folder: &str| folder != "tests" && ALLOWED.iter().any(|(name, _)| *name == folder);
     match Vec::from_iter(file.split('/')).as_slice() {
         ["Makefile"] | ["scripts", "make", _] => true,
         ["scripts", ..] => file.ends_with(".sh") || file.ends_with(".py"),
-        [folder, "src", rest @ ..] if is_program(folder) => {
-            file.ends_with(".rs") && !rest.contains(&"tests") && !rest.contains(&"tests.rs")
+        ["tests", ..] => false,
+        steps => {
+            crate_of(file).is_some_and(|(_, path)| path.starts_with("src/") && path.ends_with(".rs"))
+                && !steps.contains(&"tests")
+                && !steps.contains(&"tests.rs")
         }
-        _ => false,
     }
 }
 

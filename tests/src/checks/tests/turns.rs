@@ -56,21 +56,21 @@ fn turns(checkout: &TempDir, variables: &[(&str, &str)]) -> Result<String, Strin
 #[test]
 fn changed_paths_add_their_turns() {
     let selected = |added, turn| turns(&checkout(added), &[("BASE", "HEAD~"), ("TURN", turn)]).unwrap();
-    assert_eq!(selected("yaml/src/lib.rs", ""), "yaml");
-    assert_eq!(selected("yaml/src/lib.rs", "yaml"), "yaml");
-    assert_eq!(selected("converter/src/lib.rs", "go"), "go templates discovery");
+    assert_eq!(selected("crates/yaml/src/lib.rs", ""), "yaml");
+    assert_eq!(selected("crates/yaml/src/lib.rs", "yaml"), "yaml");
+    assert_eq!(selected("crates/converter/src/lib.rs", "go"), "go templates discovery");
     assert_eq!(selected("README.md", ""), "manual");
     assert_eq!(selected("CONTRIBUTING.md", ""), "");
 
     let checkout = checkout("CONTRIBUTING.md");
-    fs::create_dir(checkout.path().join("lowering")).unwrap();
-    fs::write(checkout.path().join("lowering/untracked.rs"), "").unwrap();
+    fs::create_dir_all(checkout.path().join("crates/lowering")).unwrap();
+    fs::write(checkout.path().join("crates/lowering/untracked.rs"), "").unwrap();
     assert_eq!(turns(&checkout, &[("BASE", "HEAD")]).unwrap(), "parity");
 }
 
 #[test]
 fn turns_run_only_on_request() {
-    let checkout = checkout("yaml/src/lib.rs");
+    let checkout = checkout("crates/yaml/src/lib.rs");
     let all = Vec::from_iter(table().into_iter().map(|(turn, _)| turn));
     assert_eq!(turns(&checkout, &[]).unwrap(), "");
     assert_eq!(turns(&checkout, &[("FULL", "1")]).unwrap(), all.join(" "));
@@ -81,7 +81,7 @@ fn turns_run_only_on_request() {
 
 #[test]
 fn resumed_run_omits_a_passed_turn_unless_its_paths_have_changed() {
-    let checkout = checkout("yaml/src/lib.rs");
+    let checkout = checkout("crates/yaml/src/lib.rs");
     let records = checkout.path().join("target/turns");
     fs::create_dir_all(&records).unwrap();
     for (turn, revision) in [("go", "HEAD~"), ("yaml", "HEAD~"), ("sst", "a commit that is gone")] {

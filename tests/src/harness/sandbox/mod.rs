@@ -251,7 +251,7 @@ impl Sandbox {
 
 /// The variables of `tests/pulumi.env`, which every harness gives the Pulumi CLI.
 pub fn shared_environment() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let lines = include_str!("../../pulumi.env").lines();
+    let lines = include_str!("../../../pulumi.env").lines();
     lines.filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once('='))
 }
 

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use anyhow::{Context, Result, ensure};
-use provider::model::convert::from_cfn;
+use lifecycle::model::convert::from_cfn;
 use serde_json::Value as Json;
 
 use super::kills::oracle::Snapshot;

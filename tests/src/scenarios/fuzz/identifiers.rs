@@ -1,6 +1,6 @@
 //! Fuzzes URN and ID parsing.
 
-use provider::lifecycle::advice;
+use lifecycle::operations::advice;
 use value::Urn;
 
 use super::{feature, size, thing};

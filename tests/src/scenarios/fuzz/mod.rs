@@ -40,5 +40,5 @@ fn size(length: usize) -> u32 {
 /// Parses one JSON object per line, skipping other lines and overly nested objects.
 fn documents(data: &[u8]) -> Vec<serde_json::Value> {
     let text = String::from_utf8_lossy(data);
-    text.lines().filter_map(|line| provider::aws::cloud_control::model::parse(line).ok()).collect()
+    text.lines().filter_map(|line| aws::cloud_control::model::parse(line).ok()).collect()
 }

@@ -4,14 +4,16 @@ use std::pin::pin;
 use std::sync::{LazyLock, Mutex, PoisonError};
 use std::task::{Context, Poll, Waker};
 
-use provider::aws::cloud_control::tracking::{Receipt, RecordedCreate};
-use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure, Created, Operation, UpdateFailure};
-use provider::change::patch::verify;
-use provider::inputs::validate::Schemas;
-use provider::lifecycle::{Code, Failure, Lifecycle, UpdateRequest};
-use provider::model::convert::to_cfn;
-use provider::model::place::Object;
-use provider::state::outline::Outline;
+use lifecycle::Lifecycle;
+use lifecycle::change::patch::verify;
+use lifecycle::cloud::receipt::{Receipt, RecordedCreate};
+use lifecycle::cloud::{CloudControl, CloudError, CreateFailure, Created, Operation, UpdateFailure};
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::inputs::validate::Schemas;
+use lifecycle::model::convert::to_cfn;
+use lifecycle::model::place::Object;
+use lifecycle::model::requests::{Code, Failure, UpdateRequest};
+use lifecycle::state::outline::Outline;
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
@@ -27,8 +29,8 @@ pub fn run(data: &[u8]) -> u64 {
     let (old, new) = (inputs(&old), inputs(&new));
     let model = documents.next().map_or_else(|| to_cfn(&old, Object::of(resource)), Ok);
     let Ok(model) = model else { return 1 };
-    let Ok(live) = provider::model::convert::from_cfn(&model, resource.properties()) else { return 1 };
-    let olds = provider::state::outputs(resource, live, old.clone());
+    let Ok(live) = lifecycle::model::convert::from_cfn(&model, resource.properties()) else { return 1 };
+    let olds = lifecycle::state::outputs(resource, live, old.clone());
     let Ok(urn) = Urn::new("dev", "fuzz", None, thing::TOKEN, "thing") else { return 0 };
     let request = UpdateRequest {
         id: "thing".to_owned(),
@@ -71,6 +73,8 @@ struct Recorder {
 }
 
 impl CloudControl for Recorder {
+    fn conceal(&self, _: &Secrets) {}
+
     async fn read(&self, _: &Operation<'_>, _: &str) -> Result<Option<Json>, CloudError> {
         Ok(Some(self.model.clone()))
     }

@@ -2,13 +2,13 @@
 
 use std::sync::OnceLock;
 
+use lifecycle::model::convert::from_cfn;
 use prost::Message;
 use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use provider::catalog::Catalog;
-use provider::model::convert::from_cfn;
 use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio::runtime::Runtime;

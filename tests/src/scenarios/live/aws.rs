@@ -4,11 +4,11 @@ use std::io::Write as _;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
+use aws::cloud_control::api::{Api as _, Mutation, RequestError};
+use aws::cloud_control::sdk::SdkApi;
+use aws::identity::{self, Session};
+use lifecycle::cloud::event::Status;
 use metadata::view::Resource;
-use provider::aws::cloud_control::api::{Api as _, Mutation, RequestError};
-use provider::aws::cloud_control::event::Status;
-use provider::aws::cloud_control::sdk::SdkApi;
-use provider::aws::identity::{self, Session};
 use serde_json::Value as Json;
 use tokio::runtime::Runtime;
 use value::Map;
@@ -56,7 +56,7 @@ impl Aws {
     /// Resolves credentials and endpoints as the provider does. Sends no request.
     pub fn connect(runtime: Runtime, region: &str) -> Result<Self> {
         let settings = Map::from_iter([("region".to_owned(), region.into())]);
-        let configuration = provider::config::read(&settings, &Default::default(), None, &super::variable)?;
+        let configuration = aws::config::read(&settings, &Default::default(), None, &super::variable)?;
         let mut warnings = Vec::new();
         let session = runtime.block_on(async { identity::connect(&configuration, &super::variable, &mut warnings) })?;
         for warning in warnings {

@@ -4,8 +4,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Result, bail, ensure};
+use aws::cloud_control::api::Mutation;
 use metadata::view::Resource;
-use provider::aws::cloud_control::api::Mutation;
 use serde_json::Value as Json;
 
 use super::aws::Aws;

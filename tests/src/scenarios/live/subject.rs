@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
+use aws::cloud_control::api::Mutation;
 use bytes::Bytes;
+use lifecycle::model::convert::{from_cfn, to_cfn};
+use lifecycle::model::place::{Object, Place};
 use metadata::view::Resource;
-use provider::aws::cloud_control::api::Mutation;
-use provider::model::convert::{from_cfn, to_cfn};
-use provider::model::place::{Object, Place};
 use serde_json::Value as Json;
 use value::Map;
 

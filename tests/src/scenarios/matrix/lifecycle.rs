@@ -2,11 +2,11 @@
 
 use anyhow::{Context, Result, bail, ensure};
 use bytes::Bytes;
+use lifecycle::model::convert::from_cfn;
 use metadata::view::{Operation, Resource};
 use protocol::pulumirpc::DiffResponse;
 use protocol::pulumirpc::diff_response::DiffChanges;
 use protocol::pulumirpc::property_diff::Kind;
-use provider::model::convert::from_cfn;
 use value::Map;
 
 use super::engine::{Engine, State};

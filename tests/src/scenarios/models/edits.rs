@@ -1,9 +1,9 @@
 //! Proposes small changes to a program. Most are valid; the reference emulator finds those that are not.
 
 use anyhow::{Context, Result};
+use lifecycle::model::marks::Mark;
+use lifecycle::model::place::{Object, Place, Shape};
 use metadata::view::{Resource, Type};
-use provider::model::marks::Mark;
-use provider::model::place::{Object, Place, Shape};
 use value::{Map, PropertyPath, Segment, Value};
 
 /// A new value for a path.

@@ -10,9 +10,9 @@ mod variants;
 use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
+use lifecycle::model::convert::{from_cfn, to_cfn};
+use lifecycle::model::place::Object;
 use metadata::view::Resource;
-use provider::model::convert::{from_cfn, to_cfn};
-use provider::model::place::Object;
 use value::Map;
 
 use crate::harness::cloud::Cloud;

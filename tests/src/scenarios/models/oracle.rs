@@ -1,9 +1,9 @@
 //! Compares the cloud's model of a resource with its program and its outputs, without the provider's equality rules.
 
 use anyhow::{Result, ensure};
+use lifecycle::model::marks::Mark;
+use lifecycle::model::place::{Object, Place, Shape};
 use metadata::view::{Operation, Resource};
-use provider::model::marks::Mark;
-use provider::model::place::{Object, Place, Shape};
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Value};
 

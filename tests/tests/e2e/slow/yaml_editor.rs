@@ -60,7 +60,7 @@ fn assert_valid(programs: &[String]) {
 #[test]
 fn examples_and_the_manuals_programs_are_valid() {
     let read = |page: &str| fs::read_to_string(repository().join(page)).unwrap().replace("\r\n", "\n");
-    let manual = ["yaml/README.md", "yaml/tests/operators.md"].map(read).concat();
+    let manual = ["crates/yaml/README.md", "crates/yaml/tests/operators.md"].map(read).concat();
     let blocks = manual.split("```").filter_map(|block| block.strip_prefix("yaml\n")).map(str::to_owned);
     assert_valid(&Vec::from_iter(programs_in(&repository().join("examples")).into_iter().chain(blocks)));
 }

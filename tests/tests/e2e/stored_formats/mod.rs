@@ -27,10 +27,10 @@ mod tools;
 
 use std::time::Duration;
 
+use aws::journal::{Journal, Place};
 use codegen::compat::names::NameLock;
 use codegen::fetch::lock::Lock;
 use codegen::source::overlay::Overlays;
-use provider::aws::journal::{Journal, Place};
 use serde_json::json;
 use tests::harness::binaries::repository;
 use tests::harness::cloud::Cloud;

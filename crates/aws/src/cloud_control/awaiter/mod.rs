@@ -5,11 +5,12 @@
 
 use std::time::Duration;
 
+use lifecycle::cloud::common_codes::Kind;
+use lifecycle::cloud::error::CloudErrorKind;
+use lifecycle::cloud::event::{Event, Status};
+
 use super::api::RequestError;
 use super::backoff;
-use super::error::CloudErrorKind;
-use super::event::{Event, Status};
-use crate::aws::identity::codes::Kind;
 
 /// How long polls may keep failing before the wait ends.
 const POLL_FAILURE_TIMEOUT: Duration = Duration::from_secs(300);

@@ -1,21 +1,21 @@
 //! One call of create: the read before it, its requests, and what [`mod@verdict`] makes of a failure.
 
+use lifecycle::cloud::codes::Conflict;
+use lifecycle::cloud::ending::Ending;
+use lifecycle::cloud::error::{CloudErrorKind, CreateFailure};
+use lifecycle::cloud::receipt::{Existence, Receipt};
+use lifecycle::cloud::{CloudControl as _, Created, Model, Operation};
+use lifecycle::state::outline::Outline;
+use lifecycle::state::stored::Creation;
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
 use super::api::{Api, Mutation};
 use super::attempt::Submission;
 use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
-use super::codes::Conflict;
-use super::ending::Ending;
-use super::error::{CloudErrorKind, CreateFailure};
 use super::outcome::{Finished, OperationFailure};
-use super::tracking::{Existence, Receipt};
-use super::{CloudControl as _, Created, Model, Operation};
-use crate::aws::journal::{Entry, Outcome};
-use crate::process::clock;
-use crate::state::outline::Outline;
-use crate::state::stored::Creation;
+use crate::clock;
+use crate::journal::{Entry, Outcome};
 use name_check::NameCheck;
 use ownership::{Provenance, ReportedResource};
 use resume::EarlierCreate;

@@ -6,25 +6,25 @@
 use std::collections::HashSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use lifecycle::cloud::classify::ErrorClass;
+use lifecycle::cloud::error::{CloudError, CloudErrorKind};
+use lifecycle::cloud::{CloudControl as _, Operation, denial};
+use lifecycle::model::{existence, writes};
 use metadata::view::{Operation as Handler, Properties, Resource, Type};
 use serde_json::Value as Json;
 use tokio::sync::OnceCell;
 use tokio::time::{Instant, timeout};
 
 use super::ownership::{Provenance, ReportedResource};
-use crate::aws::cloud_control::api::{Api, RequestError};
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::client::{BEST_EFFORT_TIMEOUT, Client};
-use crate::aws::cloud_control::error::{CloudError, CloudErrorKind};
-use crate::aws::cloud_control::{CloudControl as _, Operation};
-use crate::aws::identity::Session;
-use crate::aws::partition::Partition;
-use crate::aws::{denial, rate_limit};
-use crate::model::{existence, writes};
+use crate::cloud_control::api::{Api, RequestError};
+use crate::cloud_control::client::{BEST_EFFORT_TIMEOUT, Client};
+use crate::identity::Session;
+use crate::partition::Partition;
+use crate::rate_limit;
 
 /// The result of reading, before the create, the identifier that the desired state specifies.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) enum NameCheck {
+pub enum NameCheck {
     /// There was no read, or it failed.
     #[default]
     Unknown,
@@ -33,7 +33,7 @@ pub(crate) enum NameCheck {
 }
 
 impl NameCheck {
-    pub(crate) fn free_identifier(&self) -> Option<&str> {
+    pub fn free_identifier(&self) -> Option<&str> {
         match self {
             Self::Free(identifier) => Some(identifier),
             Self::Unknown | Self::Taken(_) => None,
@@ -43,9 +43,9 @@ impl NameCheck {
 
 /// What a client knows about the identifiers that programs choose.
 #[derive(Default)]
-pub(crate) struct Names {
+pub struct Names {
     /// The caller deletes the resource of a failed create at once.
-    pub(crate) rolls_back: bool,
+    pub rolls_back: bool,
     /// With rollbacks, what the latest read before a create found.
     taken: Identifiers,
     /// What this client has deleted, and a stale read may still return.
@@ -75,7 +75,7 @@ impl Identifiers {
 }
 
 impl Names {
-    pub(crate) fn freed(&self, type_name: &str, identifier: &str) {
+    pub fn freed(&self, type_name: &str, identifier: &str) {
         self.freed.set(type_name, identifier, true);
     }
 
@@ -94,7 +94,7 @@ impl Names {
     }
 
     /// The caller's ARN, from the same call.
-    pub(crate) async fn caller(&self) -> Option<&str> {
+    pub async fn caller(&self) -> Option<&str> {
         self.account().await?;
         self.session.as_ref()?.known_caller()
     }
@@ -102,20 +102,20 @@ impl Names {
 
 impl<A: Api> Client<A> {
     /// Demands stronger proof of ownership, for a caller that deletes the resource of a failed create at once.
-    pub(crate) fn with_rollbacks(mut self, rolls_back: bool) -> Self {
+    pub fn with_rollbacks(mut self, rolls_back: bool) -> Self {
         self.names.rolls_back = rolls_back;
         self
     }
 
     /// Lets a deployment read the identifiers that AWS derives from a name and the account.
-    pub(crate) fn with_session(mut self, session: Arc<Session>) -> Self {
+    pub fn with_session(mut self, session: Arc<Session>) -> Self {
         self.names.session = Some(session);
         self
     }
 
     /// Whether the resource existed before its latest create, which may have succeeded by overwriting it.
     /// Always false unless rollbacks are enabled.
-    pub(crate) fn existed_before(&self, type_name: &str, identifier: &str) -> bool {
+    pub fn existed_before(&self, type_name: &str, identifier: &str) -> bool {
         self.names.taken.has(type_name, identifier)
     }
 
@@ -217,7 +217,7 @@ fn is_denial(error: &RequestError) -> bool {
 }
 
 /// The primary identifier, if the desired state has all of its parts.
-pub(crate) fn explicit_identifier(resource: Resource, desired: &Json) -> Option<String> {
+pub fn explicit_identifier(resource: Resource, desired: &Json) -> Option<String> {
     let parts =
         resource.primary_identifier().iter().map(|path| match value_at(resource.properties(), desired, path)? {
             Json::String(text) if !text.is_empty() => Some(text.clone()),

@@ -26,41 +26,40 @@
 use std::cell::LazyCell;
 use std::collections::HashSet;
 
+use lifecycle::cloud::codes::{Conflict, handler_code};
+use lifecycle::cloud::message_patterns::contains_any;
 use serde_json::Value as Json;
-
-use crate::aws::cloud_control::codes::{Conflict, handler_code};
-use crate::aws::cloud_control::message_patterns::contains_any;
 
 /// A resource that an attempt reported, with that attempt's error.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct ReportedResource {
-    pub(crate) identifier: String,
+pub struct ReportedResource {
+    pub identifier: String,
     /// The error code, which is empty if AWS gave none. `None` if no failure was observed.
-    pub(crate) code: Option<String>,
-    pub(crate) message: String,
+    pub code: Option<String>,
+    pub message: String,
 }
 
 impl ReportedResource {
     /// The resource of a request that has not failed.
-    pub(crate) fn running(identifier: &str) -> Self {
+    pub fn running(identifier: &str) -> Self {
         Self { identifier: identifier.to_owned(), ..Self::default() }
     }
 
     /// Whether the identifier contains a name, which the service may have changed to another case.
-    pub(crate) fn has_name(&self, name: &str) -> bool {
+    pub fn has_name(&self, name: &str) -> bool {
         contains_any(&self.identifier, &[&name.to_lowercase()])
     }
 }
 
 /// The facts of a create from which an identifier could have been derived.
 #[derive(Clone, Copy)]
-pub(crate) struct Origin<'a> {
-    pub(crate) desired: &'a Json,
-    pub(crate) region: Option<&'a str>,
+pub struct Origin<'a> {
+    pub desired: &'a Json,
+    pub region: Option<&'a str>,
     /// The random name that Check generated, if the program specifies none.
-    pub(crate) random_name: Option<&'a str>,
+    pub random_name: Option<&'a str>,
     /// The identifier that a read directly before the create did not find.
-    pub(crate) free_identifier: Option<&'a str>,
+    pub free_identifier: Option<&'a str>,
 }
 
 /// Separators within composite identifiers, ARNs and URLs.
@@ -70,14 +69,14 @@ const ACCOUNT_DIGITS: usize = 12;
 
 /// The ownership of a reported resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Provenance {
+pub enum Provenance {
     Ours,
     Foreign,
     Unproven,
 }
 
 /// Whether the identifiers are equal or either contains the other: a name in an ARN, a part of a composite one.
-pub(crate) fn is_same_resource(one: &str, other: &str) -> bool {
+pub fn is_same_resource(one: &str, other: &str) -> bool {
     let (short, long) = if one.len() < other.len() { (one, other) } else { (other, one) };
     let is_boundary = |c: Option<char>| c.is_none_or(|c| matches!(c, '|' | ':' | '/'));
     !short.is_empty()
@@ -87,7 +86,7 @@ pub(crate) fn is_same_resource(one: &str, other: &str) -> bool {
 }
 
 /// Applies the table in the module documentation.
-pub(crate) fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Provenance {
+pub fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Provenance {
     match reported.code.as_deref() {
         Some(code) if Conflict::of(code) == Some(Conflict::AlreadyExists) => Provenance::Foreign,
         Some(_) if message_reports_collision(reported) => Provenance::Unproven,
@@ -102,7 +101,7 @@ pub(crate) fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Provenan
 }
 
 /// Whether the service generated part of the identifier, so that no other create can have returned it.
-pub(crate) fn is_generated(identifier: &str, desired: &Json, region: &str) -> bool {
+pub fn is_generated(identifier: &str, desired: &Json, region: &str) -> bool {
     has_generated_part(identifier, Origin { desired, region: Some(region), random_name: None, free_identifier: None })
 }
 
@@ -136,7 +135,7 @@ fn message_reports_collision(reported: &ReportedResource) -> bool {
 }
 
 /// Whether the desired state specifies every part of the identifier, so that it could have been another resource's before.
-pub(crate) fn is_explicit(identifier: &str, desired: &Json) -> bool {
+pub fn is_explicit(identifier: &str, desired: &Json) -> bool {
     let values = scalars(desired);
     identifier.to_lowercase().split('|').all(|part| ends_with_any(part, &values))
 }

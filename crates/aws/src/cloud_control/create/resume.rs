@@ -1,4 +1,4 @@
-//! Finds out what became of an earlier process's create in the [`crate::aws::journal`].
+//! Finds out what became of an earlier process's create in the [`crate::journal`].
 //!
 //! A journaled create with the same desired state is resubmitted with its client token, so AWS returns the original
 //! request:
@@ -20,23 +20,23 @@
 //! old client token is only valid for the old desired state, and a new token would create a second queue or collide
 //! with the first. So the provider waits for the old request and returns its queue as a partial create.
 
+use lifecycle::cloud::ending::{Cause, Ending};
+use lifecycle::cloud::error::{CloudErrorKind, CreateFailure};
+use lifecycle::cloud::event::Event;
+use lifecycle::cloud::{CloudControl as _, Operation};
+use lifecycle::state::outline::Outline;
 use metadata::view::Operation as Handler;
 use tokio::time::Instant;
 
-use crate::aws::cloud_control::api::Api;
-use crate::aws::cloud_control::awaiter::Awaiter;
-use crate::aws::cloud_control::client::{BEST_EFFORT_TIMEOUT, Client};
-use crate::aws::cloud_control::ending::{Cause, Ending};
-use crate::aws::cloud_control::error::{CloudErrorKind, CreateFailure};
-use crate::aws::cloud_control::event::Event;
-use crate::aws::cloud_control::outcome::interrupted;
-use crate::aws::cloud_control::{CloudControl as _, Operation};
-use crate::aws::journal::decide::{self, Resume};
-use crate::aws::journal::{Entry, Outcome};
-use crate::state::outline::Outline;
+use crate::cloud_control::api::Api;
+use crate::cloud_control::awaiter::Awaiter;
+use crate::cloud_control::client::{BEST_EFFORT_TIMEOUT, Client};
+use crate::cloud_control::outcome::interrupted;
+use crate::journal::decide::{self, Resume};
+use crate::journal::{Entry, Outcome};
 
 /// The effect of an earlier process's create.
-pub(crate) enum EarlierCreate {
+pub enum EarlierCreate {
     /// Nothing to resume or record.
     Nothing,
     /// A create with different inputs that left no provable resource. Holds the outline of those inputs.
@@ -49,7 +49,7 @@ pub(crate) enum EarlierCreate {
 
 impl<A: Api> Client<A> {
     /// Looks up an interrupted create. Waits for one with different inputs, and warns about one that cannot be resumed.
-    pub(in crate::aws::cloud_control) async fn unfinished(
+    pub(in crate::cloud_control) async fn unfinished(
         &self,
         operation: &Operation<'_>,
         document: &str,
@@ -138,7 +138,7 @@ impl<A: Api> Client<A> {
 
     /// Repeats that at the end of a run, because a replacement that creates first deletes the other resource later.
     /// The run's operations are canceled by then, so the caller limits the time.
-    pub(crate) async fn forget_creates_deleted_since(&self) {
+    pub async fn forget_creates_deleted_since(&self) {
         for Entry { urn, type_name, identifier, .. } in self.records.journal.unrecorded() {
             if let Some(identifier) = identifier
                 && self.get(&type_name, &identifier).await.is_err_and(|error| error.is_gone())

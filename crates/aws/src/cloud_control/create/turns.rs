@@ -6,18 +6,19 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use lifecycle::cloud::Operation;
+use lifecycle::model::writes;
 use tokio::sync::{Mutex as Queue, OwnedMutexGuard};
 use tokio::time::Instant;
 
-use crate::aws::cloud_control::api::{Api, Mutation};
-use crate::aws::cloud_control::client::Client;
-use crate::aws::cloud_control::outcome::OperationFailure;
-use crate::aws::cloud_control::{Operation, model};
-use crate::model::writes;
+use crate::cloud_control::api::{Api, Mutation};
+use crate::cloud_control::client::Client;
+use crate::cloud_control::model;
+use crate::cloud_control::outcome::OperationFailure;
 
 /// The queue of each type and parent.
 #[derive(Debug, Default)]
-pub(crate) struct Turns(Mutex<HashMap<String, Arc<Queue<()>>>>);
+pub struct Turns(Mutex<HashMap<String, Arc<Queue<()>>>>);
 
 impl Turns {
     fn queue(&self, type_name: &str, mutation: Mutation<'_>) -> Option<Arc<Queue<()>>> {
@@ -31,7 +32,7 @@ impl Turns {
 impl<A: Api> Client<A> {
     /// Waits until no other create of this process runs under the same parent. The turn lasts for one attempt, so that a
     /// create does not hold up the others while it pauses before a retry.
-    pub(in crate::aws::cloud_control) async fn wait_for_turn(
+    pub(in crate::cloud_control) async fn wait_for_turn(
         &self,
         operation: &Operation<'_>,
         mutation: Mutation<'_>,

@@ -8,47 +8,48 @@
 //! | anything else | failed, canceled or rejected | removed | | by the resource |
 //! | anything else | open, or rejected and resumed | open | | by the resource |
 
+use lifecycle::cloud::ending::Ending;
+use lifecycle::state::stored::Creation;
+
 use super::ownership::Provenance;
-use crate::aws::cloud_control::ending::Ending;
-use crate::aws::journal::Outcome;
-use crate::state::stored::Creation;
+use crate::journal::Outcome;
 
 const NOT_RECORDED: &str = "it is not added to the state because this operation may not have created it";
 
 /// All that is known when a create ends without success.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Facts {
-    pub(crate) ending: Ending,
-    pub(crate) resource: Option<Resource>,
+pub struct Facts {
+    pub ending: Ending,
+    pub resource: Option<Resource>,
     /// An earlier process sent the request.
-    pub(crate) is_resumed: bool,
+    pub is_resumed: bool,
     /// The engine has canceled the run.
-    pub(crate) is_interrupted: bool,
+    pub is_interrupted: bool,
     /// The caller stores the token of an open request, and the engine is there to receive it.
-    pub(crate) is_request_stored: bool,
+    pub is_request_stored: bool,
 }
 
 /// The resource that a create named.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Resource {
-    pub(crate) claim: Provenance,
-    pub(crate) read: Read,
+pub struct Resource {
+    pub claim: Provenance,
+    pub read: Read,
     /// The attempt that named it has failed.
-    pub(crate) has_failed: bool,
+    pub has_failed: bool,
     /// AWS reported the identifier. Otherwise it comes from the inputs.
-    pub(crate) is_reported: bool,
+    pub is_reported: bool,
 }
 
 /// The result of reading it afterward.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Read {
+pub enum Read {
     Found,
     Absent,
     Unavailable,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub enum Verdict {
     /// The resumed request is of no use, so a new one is sent.
     Restart,
     /// The resource enters the state.
@@ -59,7 +60,7 @@ pub(crate) enum Verdict {
 
 /// What an error says about a resource that is not recorded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Note {
+pub enum Note {
     /// The request has no resource and, unless it is open or canceled, no effect.
     Unnamed,
     /// The identifier came from the inputs and does not exist.
@@ -69,7 +70,7 @@ pub(crate) enum Note {
     Unproven(Read),
 }
 
-pub(crate) fn verdict(facts: Facts) -> Verdict {
+pub fn verdict(facts: Facts) -> Verdict {
     let Facts { ending, is_resumed, .. } = facts;
     let note = match facts.resource {
         None => Note::Unnamed,
@@ -103,7 +104,7 @@ fn record(facts: Facts) -> Verdict {
 }
 
 impl Note {
-    pub(crate) fn text(self, identifier: &str) -> Option<String> {
+    pub fn text(self, identifier: &str) -> Option<String> {
         Some(match self {
             Self::Unnamed | Self::Nothing | Self::Foreign => return None,
             Self::NotCreated => format!("AWS reported the identifier {identifier}, but no such resource exists"),
@@ -116,12 +117,12 @@ impl Note {
     }
 
     /// Whether the resource may exist outside the state, so that it could be imported.
-    pub(crate) fn may_exist(self) -> bool {
+    pub fn may_exist(self) -> bool {
         matches!(self, Self::Foreign | Self::Unproven(_))
     }
 
     /// Whether an accepted request that ended so may have changed something.
-    pub(crate) fn may_have_effects(self, ending: Ending) -> bool {
+    pub fn may_have_effects(self, ending: Ending) -> bool {
         match self {
             Self::Unnamed => matches!(ending, Ending::Open | Ending::Canceled),
             Self::Unproven(_) => true,
@@ -132,8 +133,9 @@ impl Note {
 
 #[cfg(test)]
 mod tests {
+    use lifecycle::cloud::ending::Cause;
+
     use super::*;
-    use crate::aws::cloud_control::ending::Cause;
 
     fn all_facts() -> Vec<Facts> {
         let flags = |count: u32| (0..1 << count).map(|bits: u32| [bits & 1 != 0, bits & 2 != 0, bits & 4 != 0]);

@@ -5,11 +5,12 @@
 
 use std::time::Duration;
 
+use lifecycle::cloud::codes::Conflict;
+use lifecycle::cloud::message_patterns::{THROTTLED, contains_any};
+
 use super::{Retry, is_handler_crash};
-use crate::aws::cloud_control::backoff;
-use crate::aws::cloud_control::codes::Conflict;
-use crate::aws::cloud_control::message_patterns::{THROTTLED, contains_any};
-use crate::aws::http::retry::MAX_HANDLER_CRASHES;
+use crate::cloud_control::backoff;
+use crate::http::retry::MAX_HANDLER_CRASHES;
 
 /// How long a service's own failures are retried by default. Handlers also report mistakes in the inputs as such.
 const SERVICE_FAILURE_WINDOW: Duration = Duration::from_secs(90);
@@ -18,7 +19,7 @@ const MAX_WINDOW_PAUSE: Duration = Duration::from_secs(5);
 
 /// The kind of a failure that is retried.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Policy {
+pub enum Policy {
     /// Throttling or a concurrent operation. Only attempts limit it, and its time does not count.
     Wait,
     /// An outage or an internal error.
@@ -29,7 +30,7 @@ pub(crate) enum Policy {
 
 impl Policy {
     /// Returns `None` for a failure that is final.
-    pub(crate) fn of(retry: Retry, code: &str, message: &str) -> Option<Self> {
+    pub fn of(retry: Retry, code: &str, message: &str) -> Option<Self> {
         let is_wait = code == "Throttling"
             || Conflict::of(code) == Some(Conflict::Concurrent)
             || contains_any(message, THROTTLED);
@@ -44,22 +45,22 @@ impl Policy {
 
 /// The limit that `maxRetries` sets.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Attempts {
-    pub(crate) max: u32,
+pub struct Attempts {
+    pub max: u32,
     /// Whether the user chose it. It then limits all attempts together, and replaces [`SERVICE_FAILURE_WINDOW`].
-    pub(crate) is_explicit: bool,
+    pub is_explicit: bool,
 }
 
 /// The limits that remain before a retry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Remaining {
-    pub(crate) time: Option<Duration>,
-    pub(crate) attempts: Option<u32>,
+pub struct Remaining {
+    pub time: Option<Duration>,
+    pub attempts: Option<u32>,
 }
 
 /// The failures of one operation so far.
 #[derive(Debug)]
-pub(crate) struct RetryClock {
+pub struct RetryClock {
     limit: Attempts,
     waits: u32,
     service_failures: u32,
@@ -69,12 +70,12 @@ pub(crate) struct RetryClock {
 }
 
 impl RetryClock {
-    pub(crate) fn new(limit: Attempts) -> Self {
+    pub fn new(limit: Attempts) -> Self {
         Self { limit, waits: 0, service_failures: 0, window_failures: 0, crashes: 0 }
     }
 
     /// Records a failure at the time `counted` on the clock. Returns what remains, or `None` if the retries have ended.
-    pub(crate) fn fail(&mut self, policy: Policy, counted: Duration) -> Option<Remaining> {
+    pub fn fail(&mut self, policy: Policy, counted: Duration) -> Option<Remaining> {
         let Attempts { max, is_explicit } = self.limit;
         let is_crash = policy == Policy::ServiceFailure { is_crash: true };
         self.crashes = if is_crash { self.crashes + 1 } else { 0 };
@@ -97,7 +98,7 @@ impl RetryClock {
     }
 
     /// Returns the pause after the failure that [`Self::fail`] has just recorded. `jitter` is in 0..1.
-    pub(crate) fn pause(
+    pub fn pause(
         &mut self,
         policy: Policy,
         remaining: Remaining,

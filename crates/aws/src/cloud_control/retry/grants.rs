@@ -7,19 +7,19 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use lifecycle::cloud::denial;
+use lifecycle::cloud::ending::Ending;
+use lifecycle::model::writes;
 use value::{Map, Value};
 
 use super::neighbors::FailedRequest;
-use crate::aws::cloud_control::api::{Api, Mutation};
-use crate::aws::cloud_control::client::Client;
-use crate::aws::cloud_control::ending::Ending;
-use crate::aws::cloud_control::model;
-use crate::aws::cloud_control::retry::{self, Retry, RoleMention};
-use crate::aws::denial;
-use crate::model::writes;
+use crate::cloud_control::api::{Api, Mutation};
+use crate::cloud_control::client::Client;
+use crate::cloud_control::model;
+use crate::cloud_control::retry::{self, Retry, RoleMention};
 
 #[derive(Debug, Default)]
-pub(crate) struct Grants {
+pub struct Grants {
     /// The provider's `roleArn`, as which the handlers run.
     handler_role: Option<Role>,
     /// The roles in the inputs of each update, by URN. Its patch omits those that have not changed.
@@ -77,13 +77,13 @@ fn collect_roles(name: &str, value: &Value, roles: &mut Vec<Role>) {
 
 impl<A: Api> Client<A> {
     /// Sets the provider's `roleArn`.
-    pub(crate) fn with_handler_role(mut self, arn: Option<&str>) -> Self {
+    pub fn with_handler_role(mut self, arn: Option<&str>) -> Self {
         self.grants.handler_role = arn.and_then(Role::of_arn);
         self
     }
 
     /// Records the roles in the inputs of the update that follows.
-    pub(crate) fn note_roles(&self, urn: &str, inputs: &Map) {
+    pub fn note_roles(&self, urn: &str, inputs: &Map) {
         let mut roles = Vec::new();
         inputs.iter().for_each(|(name, input)| collect_roles(name, input, &mut roles));
         match roles.is_empty() {
@@ -93,11 +93,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Returns the policy for a denial that may end when a grant has spread.
-    pub(in crate::aws::cloud_control) async fn grant_verdict(
-        &self,
-        failed: FailedRequest<'_>,
-        ending: Ending,
-    ) -> Retry {
+    pub(in crate::cloud_control) async fn grant_verdict(&self, failed: FailedRequest<'_>, ending: Ending) -> Retry {
         let FailedRequest { operation, mutation, code, message, .. } = failed;
         // Cloud Control denies its own API by IAM alone, before a handler runs.
         let is_data_access = matches!(ending, Ending::Failed(_))

@@ -2,15 +2,16 @@
 
 use std::time::Duration;
 
-use super::api::Mutation;
-use super::classify::ErrorClass;
-use super::codes::{Conflict, handler_code};
-use super::message_patterns::{
+use lifecycle::cloud::classify::ErrorClass;
+use lifecycle::cloud::codes::{Conflict, handler_code};
+use lifecycle::cloud::denial;
+use lifecycle::cloud::message_patterns::{
     ASSUME_ROLE_DENIED, CONNECTION_FAILED, DENIALS, IAM_SUBJECTS, INVALID_MODEL, OPENSEARCH_NOT_PROPAGATED,
     POLICY_NOT_PROPAGATED, RECENTLY_DELETED, ROLE_NOT_PROPAGATED, TEMPORARY, THROTTLED, UNAVAILABLE,
     UNKNOWN_PRINCIPALS, contains_any,
 };
-use crate::aws::denial;
+
+use super::api::Mutation;
 
 pub(super) mod clock;
 pub(super) mod grants;
@@ -18,7 +19,7 @@ pub(super) mod neighbors;
 pub(super) mod new_roles;
 mod resubmit;
 pub(super) mod siblings;
-pub(crate) mod status;
+pub mod status;
 
 /// The retry policy for a failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

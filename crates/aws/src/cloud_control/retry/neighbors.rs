@@ -8,15 +8,15 @@ use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use lifecycle::cloud::Operation;
+use lifecycle::cloud::classify::ErrorClass;
+use lifecycle::cloud::message_patterns::{
+    DELETION_PROTECTED, DENIALS, INVALID_MODEL, NOT_SEEN_YET, STILL_IN_USE, STILL_TAKEN, contains_any,
+};
 use tokio::time::Instant;
 
 use super::{PROPAGATION_WINDOW, Retry, SHORT_WINDOW};
-use crate::aws::cloud_control::Operation;
-use crate::aws::cloud_control::api::Mutation;
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::message_patterns::{
-    DELETION_PROTECTED, DENIALS, INVALID_MODEL, NOT_SEEN_YET, STILL_IN_USE, STILL_TAKEN, contains_any,
-};
+use crate::cloud_control::api::Mutation;
 
 /// How long before a call a change counts as recent.
 const MAX_AGE: Duration = Duration::from_secs(120);
@@ -24,7 +24,7 @@ const MAX_AGE: Duration = Duration::from_secs(120);
 const RELEASE_WINDOW: Duration = Duration::from_secs(180);
 
 #[derive(Debug, Default)]
-pub(crate) struct Neighbors(Mutex<Changes>);
+pub struct Neighbors(Mutex<Changes>);
 
 #[derive(Debug, Default)]
 struct Changes {
@@ -39,25 +39,25 @@ struct Changes {
 
 /// A request that was rejected or that failed in its handler.
 #[derive(Clone, Copy)]
-pub(crate) struct FailedRequest<'a> {
-    pub(crate) operation: &'a Operation<'a>,
-    pub(crate) mutation: Mutation<'a>,
-    pub(crate) code: &'a str,
-    pub(crate) message: &'a str,
+pub struct FailedRequest<'a> {
+    pub operation: &'a Operation<'a>,
+    pub mutation: Mutation<'a>,
+    pub code: &'a str,
+    pub message: &'a str,
     /// The start of the call, so that a slow handler does not outlast the change that explains its failure.
-    pub(crate) started: Instant,
+    pub started: Instant,
 }
 
 impl Neighbors {
-    pub(crate) fn created(&self, identifier: &str) {
+    pub fn created(&self, identifier: &str) {
         self.changes().created.extend(names(identifier).map(|name| (name.to_owned(), Instant::now())));
     }
 
-    pub(crate) fn updated(&self) {
+    pub fn updated(&self) {
         self.changes().released = Some(Instant::now());
     }
 
-    pub(crate) fn deleted(&self, urn: &str, identifier: &str) {
+    pub fn deleted(&self, urn: &str, identifier: &str) {
         let (mut changes, now) = (self.changes(), Instant::now());
         changes.deleted.extend(names(identifier).map(|name| (name.to_owned(), now)));
         changes.vacated.insert(urn.to_owned(), now);
@@ -65,7 +65,7 @@ impl Neighbors {
     }
 
     /// Returns the policy for a failure that a recent change may explain.
-    pub(crate) fn verdict(&self, failed: FailedRequest<'_>) -> Retry {
+    pub fn verdict(&self, failed: FailedRequest<'_>) -> Retry {
         let FailedRequest { mutation, message, .. } = failed;
         let Some(class) = failed.stale_class() else { return Retry::No };
         let changes = self.changes();
@@ -83,7 +83,7 @@ impl Neighbors {
     }
 
     /// Whether a rejection names a resource that this process just created, and is not a collision.
-    pub(crate) fn blames_a_new_resource(&self, failed: FailedRequest<'_>) -> bool {
+    pub fn blames_a_new_resource(&self, failed: FailedRequest<'_>) -> bool {
         failed.stale_class().is_some_and(|class| class != ErrorClass::AlreadyExists)
             && failed.mentions(&self.changes().created, failed.message)
     }

@@ -1,21 +1,21 @@
 //! Combines the rules for one failure with this process's recent changes, and keeps a create from being duplicated.
 
+use lifecycle::cloud::message_patterns::{ASSUME_ROLE_DENIED, ROLE_NOT_PROPAGATED, contains_any};
+use lifecycle::cloud::{Operation, denial};
 use serde_json::Value as Json;
 
 use super::clock::Policy;
 use super::neighbors::FailedRequest;
 use super::siblings::Sibling;
-use crate::aws::cloud_control::api::{Api, Mutation};
-use crate::aws::cloud_control::client::Client;
-use crate::aws::cloud_control::create::ownership::{Provenance, ReportedResource, is_explicit};
-use crate::aws::cloud_control::message_patterns::{ASSUME_ROLE_DENIED, ROLE_NOT_PROPAGATED, contains_any};
-use crate::aws::cloud_control::outcome::OperationFailure;
-use crate::aws::cloud_control::retry::{self, PROPAGATION_WINDOW, Retry, RoleMention};
-use crate::aws::cloud_control::{Operation, model};
-use crate::aws::denial;
+use crate::cloud_control::api::{Api, Mutation};
+use crate::cloud_control::client::Client;
+use crate::cloud_control::create::ownership::{Provenance, ReportedResource, is_explicit};
+use crate::cloud_control::model;
+use crate::cloud_control::outcome::OperationFailure;
+use crate::cloud_control::retry::{self, PROPAGATION_WINDOW, Retry, RoleMention};
 
 /// What a read must show before a new request.
-pub(crate) enum Precondition {
+pub enum Precondition {
     None,
     /// The resource with this identifier is not found, or the read fails.
     NotFoundOrUnknown(String),
@@ -33,7 +33,7 @@ struct ByRole {
 impl<A: Api> Client<A> {
     /// Decides whether a failure calls for a new request. For a create, that depends on what the failed one may have
     /// created. `by_grant` is the [`Self::grant_verdict`], and `sibling` is `None` for other operations.
-    pub(in crate::aws::cloud_control) fn resubmission(
+    pub(in crate::cloud_control) fn resubmission(
         &self,
         failed: FailedRequest<'_>,
         failure: &OperationFailure,
@@ -89,7 +89,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Reads the resource of a precondition, and returns whether that is met.
-    pub(in crate::aws::cloud_control) async fn is_met(
+    pub(in crate::cloud_control) async fn is_met(
         &self,
         operation: &Operation<'_>,
         precondition: &Precondition,

@@ -6,18 +6,18 @@
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use lifecycle::diagnostics::redact::Secrets;
 use tokio::sync::mpsc;
 
 use super::clock::Remaining;
-use crate::aws::cloud_control::progress::one_line;
-use crate::diagnostics::redact::Secrets;
+use crate::cloud_control::progress::one_line;
 
 tokio::task_local! {
     static RPC: Rpc;
 }
 
 /// Redacts the secrets of an RPC from a message. Returns `None` if they are unknown.
-pub(crate) type Redact = Box<dyn Fn(String) -> Option<String> + Send + Sync>;
+pub type Redact = Box<dyn Fn(String) -> Option<String> + Send + Sync>;
 
 /// The display of the RPC that the current task serves. The SDK retries API calls far below it.
 struct Rpc {
@@ -28,7 +28,7 @@ struct Rpc {
 }
 
 /// Runs an RPC, and passes `show` a line for each API call that it retries, and a last one if retries have succeeded.
-pub(crate) async fn reporting<T, E, F: Future<Output = ()>>(
+pub async fn reporting<T, E, F: Future<Output = ()>>(
     rpc: impl Future<Output = Result<T, E>>,
     redact: Redact,
     show: impl Fn(String) -> F,
@@ -57,7 +57,7 @@ pub(crate) async fn reporting<T, E, F: Future<Output = ()>>(
 }
 
 /// Reports that an API call is about to be retried. Does nothing outside [`reporting`].
-pub(crate) fn report_call(call: &str, code: &str, message: &str, attempts: Option<u32>) {
+pub fn report_call(call: &str, code: &str, message: &str, attempts: Option<u32>) {
     let _ = RPC.try_with(|rpc| {
         let cause = cause(code, (rpc.redact)(message.to_owned()));
         let line = format!("{cause}; retrying {call}{}", limit(Remaining { time: None, attempts }));
@@ -67,7 +67,7 @@ pub(crate) fn report_call(call: &str, code: &str, message: &str, attempts: Optio
 }
 
 /// Describes the failure for which an operation is retried. AWS's message is quoted only if `secrets` is known.
-pub(in crate::aws::cloud_control) fn note_cause(code: &str, message: &str, secrets: Option<&Secrets>) -> String {
+pub(in crate::cloud_control) fn note_cause(code: &str, message: &str, secrets: Option<&Secrets>) -> String {
     let message = secrets.map(|secrets| secrets.hide(message.to_owned()));
     // The RPC knows further secrets, such as the keys of secret maps.
     let in_rpc = RPC.try_with(|rpc| {
@@ -79,12 +79,12 @@ pub(in crate::aws::cloud_control) fn note_cause(code: &str, message: &str, secre
 }
 
 /// Returns the line that announces a retry of an operation.
-pub(in crate::aws::cloud_control) fn retrying(remaining: Remaining, cause: &str) -> String {
+pub(in crate::cloud_control) fn retrying(remaining: Remaining, cause: &str) -> String {
     format!("{cause}; retrying{}", limit(remaining))
 }
 
 /// Repeats the cause of the latest retry in a status that replaces its line.
-pub(in crate::aws::cloud_control) fn with_cause(line: String, cause: Option<&str>) -> String {
+pub(in crate::cloud_control) fn with_cause(line: String, cause: Option<&str>) -> String {
     match cause {
         Some(cause) => format!("{cause}; retrying: {line}"),
         None => line,

@@ -5,11 +5,11 @@ use std::time::{Duration, SystemTime};
 use aws_sdk_cloudcontrol::operation::RequestId;
 use aws_sdk_cloudcontrol::types::{HookProgressEvent, OperationStatus, ProgressEvent};
 use aws_smithy_types::date_time::Format;
+use lifecycle::cloud::event::{Event, Hook, Status};
 
 use super::malformed;
-use crate::aws::cloud_control::api::RequestError;
-use crate::aws::cloud_control::backoff::JUST_PASSED;
-use crate::aws::cloud_control::event::{Event, Hook, Status};
+use crate::cloud_control::api::RequestError;
+use crate::cloud_control::backoff::JUST_PASSED;
 
 /// A RetryAfter that passed at most this long ago did so while its response was in transit or waiting to be handled.
 const MAX_TRANSIT: Duration = Duration::from_millis(250);
@@ -51,7 +51,7 @@ pub(super) fn event_of(
 
 /// The time left until `at`. Zero means that it is long past, as with a wrong clock, and says nothing about the operation.
 #[allow(clippy::disallowed_methods)] // RetryAfter is a wall-clock time; it is turned into a duration right where it arrives
-pub(crate) fn until(at: SystemTime) -> Duration {
+pub fn until(at: SystemTime) -> Duration {
     time_left(at, SystemTime::now())
 }
 

@@ -1,17 +1,19 @@
 //! Calls ListResources.
 
-use crate::aws::cloud_control::failure::Context;
-use crate::aws::cloud_control::{AwsCloud, CloudError};
+use lifecycle::cloud::CloudError;
+
+use crate::cloud_control::AwsCloud;
+use crate::cloud_control::failure::Context;
 
 /// One page of a listing.
-pub(crate) struct Page {
+pub struct Page {
     pub identifiers: Vec<String>,
     pub next_token: Option<String>,
 }
 
 impl AwsCloud {
     /// Requests one page of identifiers. `model` is the JSON input of the type's list handler.
-    pub(crate) async fn list(
+    pub async fn list(
         &self,
         type_name: &str,
         model: Option<&str>,

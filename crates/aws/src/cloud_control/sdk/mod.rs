@@ -16,21 +16,19 @@ use aws_sdk_cloudcontrol::operation::get_resource_request_status::{
 use aws_sdk_cloudcontrol::operation::update_resource::{UpdateResource, UpdateResourceInput};
 use aws_sdk_cloudcontrol::types::{OperationStatus, ResourceRequestStatusFilter};
 use aws_smithy_types::retry::RetryConfig;
+use lifecycle::cloud::common_codes::Kind;
+use lifecycle::cloud::error::CloudErrorKind;
+use lifecycle::cloud::event::Event;
 
 use super::api::{Api, Mutation, RequestError};
-use super::error::CloudErrorKind;
-use super::event::Event;
 use super::failure::NO_REASON;
 use super::salvage;
-use crate::aws::causes::causes;
-use crate::aws::http::guard::{self, RejectedResponse};
-use crate::aws::identity::MissingCredentials;
-use crate::aws::identity::codes::Kind;
-use crate::aws::identity::is_transient_status;
-use crate::aws::identity::rejection;
+use crate::causes::causes;
+use crate::http::guard::{self, RejectedResponse};
+use crate::identity::{MissingCredentials, is_transient_status, rejection};
 use event::{event_of, request_id_of, with_default_status};
 use prepared::Prepared;
-pub(crate) use retry_reporter::RetryReporter;
+pub use retry_reporter::RetryReporter;
 
 pub(super) mod event;
 mod list;
@@ -211,7 +209,7 @@ fn malformed(call: &'static str, message: &str) -> RequestError {
 }
 
 /// Converts an SDK error.
-pub(crate) fn request_error<E>(call: &'static str, error: SdkError<E, HttpResponse>) -> RequestError
+pub fn request_error<E>(call: &'static str, error: SdkError<E, HttpResponse>) -> RequestError
 where
     E: ProvideErrorMetadata + StdError + Send + Sync + 'static,
 {
@@ -267,8 +265,8 @@ fn unreadable(status: u16) -> String {
 
 /// Classifies a credential, connection or proxy failure.
 fn transport_error(error: &(dyn StdError + 'static)) -> (CloudErrorKind, String, bool) {
-    if let Some(MissingCredentials { what, next }) = crate::aws::identity::credentials::explain(error) {
-        return (CloudErrorKind::Credentials { next }, what, crate::aws::identity::is_transient(error));
+    if let Some(MissingCredentials { what, next }) = crate::identity::credentials::explain(error) {
+        return (CloudErrorKind::Credentials { next }, what, crate::identity::is_transient(error));
     }
     if let Some(response) = causes(error).find_map(|cause| cause.downcast_ref::<RejectedResponse>()) {
         let transient = matches!(response, RejectedResponse::Html { status } if is_transient_status(*status));
@@ -278,7 +276,7 @@ fn transport_error(error: &(dyn StdError + 'static)) -> (CloudErrorKind, String,
 }
 
 /// An error code without namespace and without what some services append after a colon.
-pub(crate) fn code_name(code: &str) -> &str {
+pub fn code_name(code: &str) -> &str {
     let code = code.rsplit('#').next().unwrap_or(code);
     code.split(':').next().unwrap_or(code)
 }

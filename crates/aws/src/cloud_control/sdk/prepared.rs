@@ -33,7 +33,7 @@ use aws_types::SigningName;
 use aws_types::endpoint_config::{EndpointUrl, UseDualStack, UseFips};
 use aws_types::region::{Region, SigningRegion};
 
-use crate::aws::http::user_agent::UserAgent;
+use crate::http::user_agent::UserAgent;
 
 /// The SDK's interceptors whose work the provider never uses: nothing collects metrics, [`UserAgent`] replaces the header
 /// that lists features, and every mutation brings its own client token.

@@ -13,12 +13,12 @@ use aws_smithy_types::retry::RetryConfig;
 use serde_json::Value as Json;
 
 use super::{code_name, transport_error};
-use crate::aws::cloud_control::retry::{self, is_handler_crash};
-use crate::aws::http::retry::MAX_HANDLER_CRASHES;
+use crate::cloud_control::retry::{self, is_handler_crash};
+use crate::http::retry::MAX_HANDLER_CRASHES;
 
 /// Register it after `RetryPolicy`, which may lower the number of attempts.
 #[derive(Debug)]
-pub(crate) struct RetryReporter;
+pub struct RetryReporter;
 
 #[aws_smithy_runtime_api::client::interceptors::dyn_dispatch_hint]
 impl Intercept for RetryReporter {

@@ -1,12 +1,12 @@
 //! Formats Cloud Control responses and errors for the RPC log.
 
 use cfn::json::depth;
+use lifecycle::cloud::error::CloudErrorKind;
+use lifecycle::cloud::event::{Event, Hook};
 use serde_json::{Map as JsonMap, Value as Json, json};
 use value::MAX_DEPTH;
 
-use crate::aws::cloud_control::api::RequestError;
-use crate::aws::cloud_control::error::CloudErrorKind;
-use crate::aws::cloud_control::event::{Event, Hook};
+use crate::cloud_control::api::RequestError;
 
 /// Parses a document. Invalid or overly nested JSON stays a string.
 pub(super) fn document(text: &str) -> Json {

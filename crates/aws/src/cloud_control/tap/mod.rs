@@ -5,11 +5,11 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
+use lifecycle::cloud::event::Event;
+use lifecycle::diagnostics::redact::Secrets;
 use serde_json::{Value as Json, json};
 
 use super::api::{Api, Mutation, RequestError};
-use super::event::Event;
-use crate::diagnostics::redact::Secrets;
 use json::{document, error_json, event_json};
 
 mod json;
@@ -55,7 +55,7 @@ pub fn record_message(severity: &str, text: &str) {
 }
 
 /// Captures the secrets that the RPC has found in a read.
-pub(crate) fn record_secrets(secrets: &Secrets) {
+pub fn record_secrets(secrets: &Secrets) {
     let _ = OBSERVED.try_with(|observed| observed.with(|seen| seen.secrets.extend(secrets.strings().cloned())));
 }
 
@@ -163,9 +163,10 @@ impl<A: Api> Api for Tapped<A> {
 mod tests {
     use std::time::Duration;
 
+    use lifecycle::cloud::error::CloudErrorKind;
+    use lifecycle::cloud::event::{Hook, Status};
+
     use super::*;
-    use crate::aws::cloud_control::error::CloudErrorKind;
-    use crate::aws::cloud_control::event::{Hook, Status};
 
     /// Returns fixed responses.
     struct FixedApi;

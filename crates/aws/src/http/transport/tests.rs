@@ -9,10 +9,10 @@ use tokio::net::{TcpListener, TcpSocket};
 use tokio::time::{Instant, sleep};
 
 use super::*;
-use crate::aws::identity::connect;
 use crate::config;
+use crate::identity::connect;
 
-const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/resolution");
+const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../provider/tests/fixtures/resolution");
 const NEVER: Duration = Duration::from_hours(1);
 
 async fn read_until(stream: &mut (impl AsyncRead + Unpin), end: &[u8]) -> io::Result<()> {

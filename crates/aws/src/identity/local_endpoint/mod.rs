@@ -10,7 +10,7 @@ use aws_smithy_runtime_api::client::orchestrator::HttpRequest;
 use tokio::sync::OnceCell;
 
 use super::ServiceUrls;
-use crate::aws::cloud_control::notices::{NoticeKind, Notices};
+use crate::cloud_control::notices::{NoticeKind, Notices};
 use crate::config::CALLED_SERVICES;
 
 /// The state of the warning, which all clients of a session share.

@@ -6,7 +6,7 @@ use std::sync::Mutex;
 use aws_smithy_runtime_api::client::result::ConnectorError;
 
 use super::*;
-use crate::aws::service_table::{Service, Variant};
+use crate::service_table::{Service, Variant};
 
 /// Records warnings and requests in their order.
 #[derive(Debug, Clone, Default)]

@@ -8,14 +8,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use lifecycle::diagnostics::commands::aws_for_profile;
+
 use super::profiles::Profile;
 use super::{DEFAULT_PROFILE_VARIABLE, PROFILE_SETTING, PROFILE_VARIABLE, Resolver, expand_home, first_set};
-use crate::aws::identity::MissingCredentials;
-use crate::aws::identity::rejection::with_stored_settings;
-use crate::aws::identity::roles::{Origin, Role};
-use crate::aws::identity::sources::{Chain, Container, Instance, Login, Process, Source, Sso};
 use crate::config::{AssumeRole, Credentials, MAX_ROLES, Secret, WebIdentity, WebToken};
-use crate::diagnostics::commands::aws_for_profile;
+use crate::identity::MissingCredentials;
+use crate::identity::rejection::with_stored_settings;
+use crate::identity::roles::{Origin, Role};
+use crate::identity::sources::{Chain, Container, Instance, Login, Process, Source, Sso};
 
 const MIN_SESSION_SECONDS: u64 = 900;
 const ACCESS_KEY_VARIABLES: [&str; 2] = ["AWS_ACCESS_KEY_ID", "AWS_ACCESS_KEY"];
@@ -30,11 +31,7 @@ impl Resolver<'_> {
     ///
     /// The selected profile does not exist; for `AWS_DEFAULT_PROFILE` that is only a warning. Other mistakes become
     /// [`Source::Invalid`] and fail on first use.
-    pub(crate) fn chain(
-        &self,
-        configured: &Credentials,
-        warnings: &mut Vec<String>,
-    ) -> Result<Chain, MissingCredentials> {
+    pub fn chain(&self, configured: &Credentials, warnings: &mut Vec<String>) -> Result<Chain, MissingCredentials> {
         warnings.extend_from_slice(&self.profiles.problems);
         let source = match configured {
             Credentials::Static { access_key, secret_key, token } => {

@@ -1,19 +1,19 @@
 //! Describes the selected credential source for `doctor`, without any of its secrets.
 
 use super::Resolver;
-use crate::aws::identity::sources::Source;
 use crate::config::{Configuration, Credentials};
+use crate::identity::sources::Source;
 
 impl Resolver<'_> {
     /// Whether the base credentials come from the profile of this name.
-    pub(crate) fn uses_profile(&self, configuration: &Configuration, name: &str) -> bool {
+    pub fn uses_profile(&self, configuration: &Configuration, name: &str) -> bool {
         matches!(configuration.credentials, Credentials::Profile(_) | Credentials::Default)
             && self.environment_source(&mut Vec::new()).is_none()
             && self.profile_name() == name
     }
 
     /// The source, where it is defined, and the roles that are assumed with it.
-    pub(crate) fn describe_credentials(&self, configuration: &Configuration) -> String {
+    pub fn describe_credentials(&self, configuration: &Configuration) -> String {
         let Ok(chain) = self.chain(&configuration.credentials, &mut Vec::new()) else { return "none".to_owned() };
         let origin = match (&configuration.credentials, self.profile()) {
             (Credentials::Static { .. } | Credentials::WebIdentity(_), _) => "the provider configuration".to_owned(),

@@ -8,21 +8,21 @@ use std::collections::BTreeMap;
 use aws_types::service_config::{LoadServiceConfig, ServiceConfigKey};
 
 use super::Resolver;
-use crate::aws::service_table::Service;
 use crate::config::{Endpoints, SERVICES};
+use crate::service_table::Service;
 
 /// The custom URL of each service that has one.
 #[derive(Debug, Clone)]
-pub(crate) struct ServiceUrls(BTreeMap<&'static str, String>);
+pub struct ServiceUrls(BTreeMap<&'static str, String>);
 
 impl Resolver<'_> {
     /// The custom URL for services that have none of their own.
-    pub(crate) fn base_url(&self) -> Option<String> {
+    pub fn base_url(&self) -> Option<String> {
         self.setting("endpoint_url").filter(|_| !self.ignores_endpoints())
     }
 
     /// The custom URLs of all services; `configured` takes precedence.
-    pub(crate) fn service_urls(&self, configured: &Endpoints) -> ServiceUrls {
+    pub fn service_urls(&self, configured: &Endpoints) -> ServiceUrls {
         let url = |name: &'static str| {
             // The services with an SDK client are named by their SDK IDs.
             let sdk_ids = Service::named(name).map_or(std::slice::from_ref(&name), |service| service.sdk_ids());
@@ -48,11 +48,11 @@ impl Resolver<'_> {
 }
 
 impl ServiceUrls {
-    pub(crate) fn get(&self, service: &str) -> Option<String> {
+    pub fn get(&self, service: &str) -> Option<String> {
         self.0.get(service).cloned()
     }
 
-    pub(crate) fn all(&self) -> impl Iterator<Item = &str> {
+    pub fn all(&self) -> impl Iterator<Item = &str> {
         self.0.values().map(String::as_str)
     }
 }

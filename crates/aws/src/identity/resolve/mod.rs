@@ -21,9 +21,9 @@ use super::{IdentityError, MissingCredentials};
 use crate::config::{self, ConfigError, Connection, Environment};
 use profiles::{Profile, Profiles};
 
-pub(crate) use endpoints::ServiceUrls;
-pub(in crate::aws) use ini::decode;
-pub(in crate::aws) use proxy::Proxies;
+pub use endpoints::ServiceUrls;
+pub(crate) use ini::decode;
+pub(crate) use proxy::Proxies;
 
 mod chain;
 mod describe;
@@ -37,7 +37,7 @@ const PROFILE_VARIABLE: &str = "AWS_PROFILE";
 const DEFAULT_PROFILE_VARIABLE: &str = "AWS_DEFAULT_PROFILE";
 
 /// The environment and the shared files, with one profile selected.
-pub(crate) struct Resolver<'a> {
+pub struct Resolver<'a> {
     environment: Environment<'a>,
     profiles: Profiles,
     /// The setting that selects a profile, and the profile's name.
@@ -46,7 +46,7 @@ pub(crate) struct Resolver<'a> {
 
 impl<'a> Resolver<'a> {
     /// Reads the shared files and selects the profile.
-    pub(crate) fn load(connection: &Connection, environment: Environment<'a>) -> Self {
+    pub fn load(connection: &Connection, environment: Environment<'a>) -> Self {
         let path = |configured: Option<String>, variable: &'static str, default: &str| {
             let path = configured.or_else(|| Some(first_set(environment, &[variable])?.1));
             expand_home(path.as_deref().unwrap_or(default), environment)
@@ -61,7 +61,7 @@ impl<'a> Resolver<'a> {
     }
 
     /// The region that applies when none is configured, as `(origin, region)`.
-    pub(crate) fn fallback_region(&self) -> Option<(String, String)> {
+    pub fn fallback_region(&self) -> Option<(String, String)> {
         let variable = |name: &str| Some((name.to_owned(), self.variable(name)?.trim().to_owned()));
         let variables = ["AWS_REGION", "AWS_DEFAULT_REGION"].into_iter().filter_map(variable);
         let profile = self.profile().and_then(|profile| Some((self.describe(profile), profile.owned("region")?)));
@@ -69,7 +69,7 @@ impl<'a> Resolver<'a> {
     }
 
     /// The fallback region, if it is that of the default profile and no setting names that profile.
-    pub(crate) fn implicit_region(&self) -> Option<String> {
+    pub fn implicit_region(&self) -> Option<String> {
         let (origin, region) = self.fallback_region()?;
         (self.selection.is_none() && origin == self.describe(self.profile()?)).then_some(region)
     }

@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
 
+use lifecycle::diagnostics::suggest;
+
 use super::ini::{self, Section};
-use crate::aws::identity::MissingCredentials;
-use crate::diagnostics::suggest;
+use crate::identity::MissingCredentials;
 
 /// The number of profile names that an error lists.
 const MAX_LISTED_PROFILES: usize = 8;

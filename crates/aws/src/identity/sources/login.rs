@@ -7,23 +7,23 @@ use aws_config::provider_config::ProviderConfig;
 use aws_credential_types::provider::{self, ProvideCredentials as _};
 use aws_sdk_signin::operation::create_o_auth2_token::CreateOAuth2TokenError;
 use aws_types::SdkConfig;
+use lifecycle::diagnostics::commands::aws_for_profile;
+use lifecycle::diagnostics::hints::CHECK_NETWORK;
 
 use super::cache_lock;
-use crate::aws::causes::causes;
-use crate::aws::http::guard::describe_transport_error;
-use crate::aws::identity::MissingCredentials;
-use crate::aws::identity::transient::{failure, is_outage};
-use crate::diagnostics::commands::aws_for_profile;
-use crate::diagnostics::hints::CHECK_NETWORK;
+use crate::causes::causes;
+use crate::http::guard::describe_transport_error;
+use crate::identity::MissingCredentials;
+use crate::identity::transient::{failure, is_outage};
 
 /// The `login_session` of a profile.
 #[derive(Debug)]
-pub(crate) struct Login {
-    pub(crate) profile: String,
+pub struct Login {
+    pub profile: String,
     /// The profile as messages name it.
-    pub(crate) origin: String,
-    pub(crate) session: String,
-    pub(crate) cache_directory: PathBuf,
+    pub origin: String,
+    pub session: String,
+    pub cache_directory: PathBuf,
 }
 
 impl Login {

@@ -13,11 +13,11 @@ use hyper::{Method, Request, Uri};
 use tokio::sync::Mutex;
 
 use super::document::{Document, MAX_BYTES};
-use crate::aws::causes::root;
-use crate::aws::http::transport::Transport;
-use crate::aws::identity::MissingCredentials;
-use crate::aws::identity::transient::{failure, is_transient_status};
+use crate::causes::root;
 use crate::config::Secret;
+use crate::http::transport::Transport;
+use crate::identity::MissingCredentials;
+use crate::identity::transient::{failure, is_transient_status};
 
 const ECS_AGENT: IpAddr = IpAddr::V4(Ipv4Addr::new(169, 254, 170, 2));
 const EKS_AGENTS: [IpAddr; 2] =
@@ -31,16 +31,16 @@ const INSTANCE_GRACE_PERIOD: Duration = Duration::from_mins(5);
 
 /// The credential endpoint of an ECS task, an EKS pod or a local tool.
 #[derive(Debug)]
-pub(crate) struct Container {
-    pub(crate) url: Secret,
-    pub(crate) token: Option<Secret>,
+pub struct Container {
+    pub url: Secret,
+    pub token: Option<Secret>,
     /// Takes precedence over `token`, and is read for each fetch because it is rotated.
-    pub(crate) token_file: Option<String>,
+    pub token_file: Option<String>,
 }
 
 /// The EC2 instance metadata service.
 #[derive(Debug)]
-pub(crate) struct Instance {
+pub struct Instance {
     url: String,
     requires_token: bool,
     /// The explanation to report if the service has no credentials.
@@ -60,7 +60,7 @@ impl From<String> for FetchError {
 }
 
 impl Container {
-    pub(crate) fn ecs_url(path: &str) -> String {
+    pub fn ecs_url(path: &str) -> String {
         format!("http://{ECS_AGENT}{path}")
     }
 
@@ -102,7 +102,7 @@ async fn check_host(url: &str) -> Result<(), String> {
 }
 
 impl Instance {
-    pub(crate) fn new(url: String, requires_token: bool, not_found: MissingCredentials) -> Self {
+    pub fn new(url: String, requires_token: bool, not_found: MissingCredentials) -> Self {
         Self { url, requires_token, not_found, last: Mutex::default() }
     }
 
@@ -114,7 +114,7 @@ impl Instance {
         let mut credentials = result.map_err(|FetchError { reason, .. }| {
             failure(MissingCredentials::new(format!("{} ({reason})", self.not_found.what), &self.not_found.next), false)
         })?;
-        let now = UNIX_EPOCH + crate::process::clock::now();
+        let now = UNIX_EPOCH + crate::clock::now();
         if credentials.expiry().is_none_or(|expiry| expiry <= now) {
             *credentials.expiry_mut() = Some(now + INSTANCE_GRACE_PERIOD);
         }

@@ -7,11 +7,11 @@ use aws_credential_types::Credentials;
 use aws_credential_types::provider::{self, ProvideCredentials, SharedCredentialsProvider, future};
 use aws_types::SdkConfig;
 
-use super::roles::{Origin, Role};
+use super::roles::{self, Origin, Role};
 use super::transient::failure;
-use super::{MissingCredentials, roles, sts_client};
-use crate::aws::http::transport::Transport;
+use super::{MissingCredentials, sts_client};
 use crate::config::{self, Configuration, NOT_SENDABLE, WebIdentity, sendable};
+use crate::http::transport::Transport;
 
 pub(super) use login::Login;
 pub(super) use metadata::{Container, Instance};
@@ -31,7 +31,7 @@ const TIMEOUT: Duration = Duration::from_secs(70);
 
 /// A source of base credentials, and the roles to assume with them in order.
 #[derive(Debug)]
-pub(crate) struct Chain {
+pub struct Chain {
     pub(super) source: Source,
     pub(super) roles: Vec<Role>,
 }

@@ -4,24 +4,24 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use aws_credential_types::{Credentials, provider};
+use lifecycle::diagnostics::commands::aws_for_profile;
 use tokio::io::AsyncReadExt as _;
 use tokio::process::Command;
 
 use super::document::{Document, MAX_BYTES};
-use crate::aws::identity::MissingCredentials;
-use crate::aws::identity::transient::failure;
 use crate::config::Secret;
-use crate::diagnostics::commands::aws_for_profile;
+use crate::identity::MissingCredentials;
+use crate::identity::transient::failure;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The `credential_process` of a profile.
 #[derive(Debug)]
-pub(crate) struct Process {
-    pub(crate) profile: String,
+pub struct Process {
+    pub profile: String,
     /// The profile as messages name it.
-    pub(crate) origin: String,
-    pub(crate) command: Secret,
+    pub origin: String,
+    pub command: Secret,
 }
 
 impl Process {

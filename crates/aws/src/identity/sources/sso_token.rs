@@ -11,7 +11,7 @@ use serde_json::{Map, Value};
 use sha1::{Digest as _, Sha1};
 use tempfile::NamedTempFile;
 
-use crate::aws::identity::resolve::decode;
+use crate::identity::resolve::decode;
 
 /// A cached token. It has no `Debug`, because its fields are secret.
 pub(super) struct Token {

@@ -2,14 +2,14 @@
 
 use std::collections::{HashMap, HashSet};
 
+use lifecycle::model::shared_lists::SharedList;
 use serde::{Deserialize, Serialize};
 
 use super::shared::Shared;
 use super::{Key, digest};
-use crate::model::shared_lists::SharedList;
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) enum Fact {
+pub enum Fact {
     /// The run deploys the program of this stack. A destroy sends no Check, probe, Create or Update, even with `--refresh`
     /// or `--run-program`.
     Deploys(String),
@@ -26,21 +26,21 @@ pub(crate) enum Fact {
 }
 
 impl Fact {
-    pub(crate) fn declares(urn: &str) -> Self {
+    pub fn declares(urn: &str) -> Self {
         Self::Declares(digest(&[urn]))
     }
 
-    pub(crate) fn lists<'a>(list: &Key, items: impl Iterator<Item = &'a str>) -> Self {
+    pub fn lists<'a>(list: &Key, items: impl Iterator<Item = &'a str>) -> Self {
         Self::Lists(list.0.clone(), items.map(|item| digest(&[item])).collect())
     }
 
     /// A separate resource has the item with this key in a list of the resource `owner`.
-    pub(crate) fn refreshed_item(list: &SharedList, owner: &str, item: &str) -> Self {
+    pub fn refreshed_item(list: &SharedList, owner: &str, item: &str) -> Self {
         Self::Refreshed(digest(&[list.cfn_type, list.path, &owner.to_lowercase(), item]))
     }
 
     /// `created_at` distinguishes the records that have had one identifier.
-    pub(crate) fn refreshed(key: &Key, account: Option<&str>, created_at: Option<f64>) -> Self {
+    pub fn refreshed(key: &Key, account: Option<&str>, created_at: Option<f64>) -> Self {
         Self::Refreshed(digest(&[&key.0, account.unwrap_or_default(), &created_at.unwrap_or_default().to_string()]))
     }
 }

@@ -20,7 +20,7 @@ const EXTENSION: &str = "claims";
 
 /// Whose resources a provider manages. Names repeat across accounts, so a claim must not reach another one.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct Caller {
+pub struct Caller {
     endpoint: String,
     account: Option<String>,
     credentials: Option<String>,
@@ -28,7 +28,7 @@ pub(crate) struct Caller {
 
 impl Caller {
     /// `credentials` describes their source, for providers that skip the lookup of the account.
-    pub(crate) fn new(endpoint: &str, account: Option<&str>, credentials: &str) -> Self {
+    pub fn new(endpoint: &str, account: Option<&str>, credentials: &str) -> Self {
         let hash = |text: &str| digest(&[text]);
         Self { endpoint: hash(endpoint), account: account.map(hash), credentials: Some(hash(credentials)) }
     }

@@ -102,7 +102,7 @@ fn expired_files_are_removed() {
     for name in others.into_iter().chain([name(1, TEMP_EXTENSION).as_str()]) {
         fs::write(home.path().join(name), "").unwrap();
     }
-    let now = crate::process::clock::now();
+    let now = crate::clock::now();
     let abandoned = |later: u64| {
         let found = files(home.path()).read(now + Duration::from_secs(later)).exited.len();
         (found, fs::read_dir(home.path()).unwrap().count())

@@ -107,8 +107,10 @@ fn long_chain_needs_no_deep_stack() {
 fn mutated_templates_convert_or_report_an_error() {
     const INSERTS: [&str; 12] =
         ["", "!Ref ", "!If ", "!Sub ", "[]", "{}", "${", "}}", "{{resolve:ssm:", "é", "AWS::NoValue", "Fn::ForEach::A"];
-    let originals =
-        [include_str!("../../../tests/strings.yaml"), include_str!("../../../../examples/cloudformation/orders.yaml")];
+    let originals = [
+        include_str!("../../../tests/strings.yaml"),
+        include_str!("../../../../../examples/cloudformation/orders.yaml"),
+    ];
     let mut random = ChaCha8Rng::seed_from_u64(1);
     let mut below = |limit: usize| random.next_u32() as usize % limit;
     let mut converted = 0;

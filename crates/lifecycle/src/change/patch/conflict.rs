@@ -3,14 +3,14 @@
 use value::PropertyPath;
 
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Conflict {
-    pub(crate) kind: ConflictKind,
+pub struct Conflict {
+    pub kind: ConflictKind,
     /// It may have the keys of a secret map.
-    pub(crate) path: PropertyPath,
+    pub path: PropertyPath,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ConflictKind {
+pub enum ConflictKind {
     /// The program's entry at the path has a write-only or masked value, and no live entry is clearly the same.
     UnmatchedEntry,
     /// The program's value at the path stands beside a write-only secret, and has changed in AWS.

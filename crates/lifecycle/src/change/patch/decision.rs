@@ -22,21 +22,21 @@ use crate::state::{masks, write_only};
 
 /// The parts of an update that are the same in each attempt.
 #[derive(Clone, Copy)]
-pub(crate) struct Intent<'a> {
-    pub(crate) resource_type: ResourceType,
-    pub(crate) schema: Option<&'a Schema>,
-    pub(crate) state: &'a StoredState,
-    pub(crate) plan: &'a Plan,
+pub struct Intent<'a> {
+    pub resource_type: ResourceType,
+    pub schema: Option<&'a Schema>,
+    pub state: &'a StoredState,
+    pub plan: &'a Plan,
     /// The inputs that are applied so far.
-    pub(crate) old: &'a Map,
-    pub(crate) new: &'a Map,
+    pub old: &'a Map,
+    pub new: &'a Map,
     /// The inputs from which the plan was made. `None` if an unfinished write may have changed the resource since.
-    pub(crate) planned: Option<&'a Map>,
-    pub(crate) ignore_changes: &'a IgnoreChanges,
-    pub(crate) retry: Option<&'a Retry>,
+    pub planned: Option<&'a Map>,
+    pub ignore_changes: &'a IgnoreChanges,
+    pub retry: Option<&'a Retry>,
 }
 
-pub(crate) enum Decision {
+pub enum Decision {
     /// The patch may be empty. `preserved` has its inputs, if ignored values make them differ from the engine's.
     Send {
         patch: Box<Patch>,
@@ -48,15 +48,15 @@ pub(crate) enum Decision {
 
 /// The live values that a patch drops although no program has set them, and that do not stop it.
 #[derive(Default)]
-pub(crate) struct Removals {
+pub struct Removals {
     /// The printable paths of those that someone had set before the stored read. The plan shows them.
-    pub(crate) foreign: Vec<PropertyPath>,
+    pub foreign: Vec<PropertyPath>,
     /// Those in entries that no read tells apart.
-    pub(crate) in_lookalikes: Vec<LiveChange>,
+    pub in_lookalikes: Vec<LiveChange>,
 }
 
 /// A reason to send nothing.
-pub(crate) enum Stop {
+pub enum Stop {
     /// The patch would remove these entries, which no plan has shown.
     UnlistedEntries(Vec<Entries>),
     /// The patch might reset an ignored value in these lists.
@@ -75,7 +75,7 @@ pub(crate) enum Stop {
 }
 
 /// Runs the passes of an update on the live `model`. `refusal` is set for a second attempt.
-pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'_>>) -> Result<Decision, ConvertError> {
+pub fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'_>>) -> Result<Decision, ConvertError> {
     let Intent { resource_type, schema, state, plan, old, new, ignore_changes, retry, .. } = intent;
 
     // 1. Give the ignored paths their live values.

@@ -20,13 +20,13 @@ pub struct Patch {
     /// The property transforms that failed to parse.
     pub(super) unreadable: Vec<Rule>,
     /// The property paths that the patch removes only because AWS has refused their values.
-    pub(crate) refused: Vec<String>,
+    pub refused: Vec<String>,
     /// Whether AWS has refused the removal of an object with a read-only value.
     pub(super) spares_read_only: bool,
     /// The pointers of the objects that stay for that reason.
-    pub(crate) spared: Vec<String>,
+    pub spared: Vec<String>,
     /// Whether the handler must run even if there is no operation.
-    pub(crate) must_be_sent: bool,
+    pub must_be_sent: bool,
     /// The reasons why the patch must not be sent.
     pub(super) conflicts: Vec<Conflict>,
 }

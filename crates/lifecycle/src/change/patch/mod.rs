@@ -73,14 +73,14 @@ use crate::state::stored::StoredState;
 use merge::{Draft, Merge};
 use prune::{derived, excluded_entries, refused, rejected_items, repair, siblings};
 
-pub(crate) use audit::LiveChange;
-pub(crate) use conflict::{Conflict, ConflictKind};
-pub(crate) use decision::{Decision, Intent, Stop, decide};
-pub(crate) use prepare::ignored::Preserved;
-pub(crate) use prune::refused::Refusal;
-pub(crate) use resend::restored::Restored;
-pub(crate) use resend::retry::Retry;
-pub(crate) use unlisted::Entries;
+pub use audit::LiveChange;
+pub use conflict::{Conflict, ConflictKind};
+pub use decision::{Decision, Intent, Stop, decide};
+pub use prepare::ignored::Preserved;
+pub use prune::refused::Refusal;
+pub use resend::restored::Restored;
+pub use resend::retry::Retry;
+pub use unlisted::Entries;
 
 /// The inputs of a patch. `Debug` omits the model, whose secrets are unmarked.
 #[derive(Clone, Copy)]
@@ -101,14 +101,14 @@ impl fmt::Debug for Update<'_> {
 
 /// When unchanged write-only values are sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Resend {
+pub enum Resend {
     WithChanges,
     Always,
 }
 
 /// The context of a patch beyond the inputs and the model.
 #[derive(Clone, Copy)]
-pub(crate) struct Options<'a> {
+pub struct Options<'a> {
     pub resend: Resend,
     /// The type's schema. Without it, fewer invalid values are found.
     pub schema: Option<&'a Schema>,

@@ -79,7 +79,7 @@ mod tests {
 
     #[test]
     fn rfc_6902_examples_pass() {
-        let vectors: Vec<Json> = serde_json::from_str(include_str!("../../../../tests/vectors/rfc6902.json"))
+        let vectors: Vec<Json> = serde_json::from_str(include_str!("../../../../../tests/vectors/rfc6902.json"))
             .expect("a document of the tests");
         let known =
             |operation: &Json| ["add", "replace", "remove"].into_iter().any(|op| operation["op"].as_str() == Some(op));

@@ -10,7 +10,7 @@ mod probe;
 pub mod replacement;
 pub mod sets;
 pub mod walk;
-pub(crate) mod withheld;
+pub mod withheld;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -60,7 +60,7 @@ impl Plan {
 
     /// Like [`Self::new`]. `is_edit` is false if the engine's last inputs equal `news`: the program is unchanged, and
     /// only the checkpoint is out of date.
-    pub(crate) fn of(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map, is_edit: bool) -> Self {
+    pub fn of(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map, is_edit: bool) -> Self {
         // Fast path: most resources are unchanged in a preview.
         if recorded.inputs == Some(news) {
             return Self::default();

@@ -69,7 +69,7 @@ fn same(one: &Json, other: &Json) -> bool {
 }
 
 /// Returns the array or object that a value is or encodes as a string.
-pub(crate) fn parsed(value: &Value) -> Option<Cow<'_, Value>> {
+pub fn parsed(value: &Value) -> Option<Cow<'_, Value>> {
     let document = match value.unsecret() {
         Value::String(text) => Cow::Owned(value::json::from_json(&json(text)?)),
         other => Cow::Borrowed(other),

@@ -11,7 +11,7 @@ use crate::model::place::{Place, present};
 
 /// A list in the old inputs, the new inputs and the live model, under SDK names.
 #[derive(Clone, Copy)]
-pub(crate) struct ListVersions<'a> {
+pub struct ListVersions<'a> {
     /// The place of the list itself.
     pub place: Place,
     /// The place of each element.
@@ -23,12 +23,12 @@ pub(crate) struct ListVersions<'a> {
 
 /// The indexes of a new element in the live list and in the old input.
 #[derive(Clone, Copy)]
-pub(crate) struct Partner {
+pub struct Partner {
     pub live: usize,
     pub old: Option<usize>,
 }
 
-pub(crate) struct Pairing<'a> {
+pub struct Pairing<'a> {
     pub new_to_live: Pairs<'a>,
     /// One for each new element.
     pub partners: Vec<Option<Partner>>,
@@ -40,7 +40,7 @@ pub(crate) struct Pairing<'a> {
 
 impl<'a> Pairing<'a> {
     /// `at` is the position of the new list in the inputs.
-    pub(crate) fn of(versions: ListVersions<'a>, at: InputPath<'_>) -> Self {
+    pub fn of(versions: ListVersions<'a>, at: InputPath<'_>) -> Self {
         if versions.place.is_set() { Self::of_set(versions, at) } else { Self::of_ordered(versions, at) }
     }
 
@@ -104,7 +104,7 @@ impl<'a> Pairing<'a> {
 }
 
 /// Whether an element could take values from a partner. A scalar cannot, so a list of scalars needs no pairing.
-pub(crate) fn has_containers(items: &[Value]) -> bool {
+pub fn has_containers(items: &[Value]) -> bool {
     items.iter().any(|item| matches!(item.unsecret(), Value::Array(_) | Value::Object(_)))
 }
 

@@ -23,12 +23,12 @@ pub fn equivalent(one: &Value, other: &Value) -> Option<bool> {
 }
 
 /// A string that is equal only for statements with the same meaning; `None` for anything but a known object.
-pub(crate) fn statement_key(value: &Value) -> Option<String> {
+pub fn statement_key(value: &Value) -> Option<String> {
     canonical_statement(value).map(|(canonical, partitions)| format!("{canonical}{partitions:?}"))
 }
 
 /// The normalized statement, in which a root ARN is its account ID, and the partitions of such ARNs.
-pub(crate) fn canonical_statement(value: &Value) -> Option<(Json, BTreeSet<String>)> {
+pub fn canonical_statement(value: &Value) -> Option<(Json, BTreeSet<String>)> {
     let Json::Object(members) = json(value).filter(|_| !value.contains_unknown())? else { return None };
     let mut partitions = BTreeSet::new();
     let mut canonical = statement(members, &mut partitions);

@@ -7,7 +7,7 @@ use bumpalo::Bump;
 use jsonata_rs::{ArrayFlags, FunctionContext, JsonAta, Value};
 use serde_json::{Map as JsonMap, Value as Json};
 
-use crate::process::panics;
+use crate::panics;
 
 /// The timeout in milliseconds. Real expressions take microseconds, but a busy machine must not change a plan.
 pub const TIMEOUT_MILLIS: usize = 1000;

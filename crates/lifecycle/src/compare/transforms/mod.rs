@@ -36,7 +36,7 @@ use locate::Leaf;
 use split::Alternative;
 use unknowns::Unknowns;
 
-pub(crate) use edit::EditTransforms;
+pub use edit::EditTransforms;
 
 /// Whether to accept results that do not depend on the value: constants, and patterns that start with `.*`.
 ///

@@ -8,7 +8,7 @@
 
 use std::fmt;
 use std::path::Path;
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 
 use value::Urn;
 
@@ -18,18 +18,18 @@ use super::manual::PROGRAM;
 const UNKNOWN_STACK_FLAG: &str = "--stack <STACK>";
 
 /// The step for a resource that may have changed. [`Pulumi::fill_in`] names the stack.
-pub(crate) const REFRESH_FIRST: &str =
+pub const REFRESH_FIRST: &str =
     "run `pulumi refresh --stack <STACK>`, then retry; the provider will wait for the request if it is still running";
 
 /// Formats the `pulumi` commands for one stack. Without `--stack`, they would act on the selected one.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Pulumi<'a> {
+pub struct Pulumi<'a> {
     stack: Option<&'a str>,
 }
 
 /// An argument of a command.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Argument<'a> {
+pub enum Argument<'a> {
     Known(&'a str),
     /// The name of a value that the user must fill in.
     Placeholder(&'a str),
@@ -38,7 +38,7 @@ pub(crate) enum Argument<'a> {
 /// The reason why a flag cannot select one resource: the engine reads `*` in a URN as a wildcard, and has no escape.
 /// It displays as a sentence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Wildcard {
+pub struct Wildcard {
     flag: &'static str,
 }
 
@@ -53,72 +53,72 @@ pub struct ProviderFlags {
 impl<'a> Pulumi<'a> {
     /// For a call whose URN comes from the state, such as a Delete or a refresh. After `pulumi stack import --force`, that
     /// URN names another stack.
-    pub(crate) const UNKNOWN_STACK: Self = Self { stack: None };
+    pub const UNKNOWN_STACK: Self = Self { stack: None };
 
-    pub(crate) fn for_stack(stack: Option<&'a str>) -> Self {
+    pub fn for_stack(stack: Option<&'a str>) -> Self {
         Self { stack }
     }
 
     /// For a call whose URN comes from the program: a Check, the Diff after it, a Create, an Update or an import.
-    pub(crate) fn for_step(urn: &'a Urn) -> Self {
+    pub fn for_step(urn: &'a Urn) -> Self {
         Self::for_stack(Some(urn.stack()))
     }
 
     /// Names this stack in the commands of a message that was formatted with [`Self::UNKNOWN_STACK`].
-    pub(crate) fn fill_in(self, message: &str) -> String {
+    pub fn fill_in(self, message: &str) -> String {
         message.replace(UNKNOWN_STACK_FLAG, &self.stack_flag())
     }
 
     /// A command that takes no value, such as `preview`.
-    pub(crate) fn plain(self, command: &str) -> String {
+    pub fn plain(self, command: &str) -> String {
         format!("pulumi {command} {}", self.stack_flag())
     }
 
-    pub(crate) fn refresh(self) -> String {
+    pub fn refresh(self) -> String {
         self.plain("refresh")
     }
 
     /// Leaves the drift of other resources unrecorded, unless no flag can select this one.
-    pub(crate) fn refresh_one(self, urn: &Urn) -> String {
+    pub fn refresh_one(self, urn: &Urn) -> String {
         self.selecting("refresh", "--target", urn).unwrap_or_else(|_| self.refresh())
     }
 
-    pub(crate) fn replace(self, urn: &Urn) -> Result<String, Wildcard> {
+    pub fn replace(self, urn: &Urn) -> Result<String, Wildcard> {
         self.selecting("up", "--replace", urn)
     }
 
     /// For a message that applies to several resources.
-    pub(crate) fn replace_any(self) -> String {
+    pub fn replace_any(self) -> String {
         self.command("up", "--replace <URN>")
     }
 
     /// Deploys one resource, and creates no other.
-    pub(crate) fn update(self, urn: &Urn) -> Result<String, Wildcard> {
+    pub fn update(self, urn: &Urn) -> Result<String, Wildcard> {
         self.selecting("up", "--target", urn)
     }
 
     /// Refreshes one resource and deploys it.
-    pub(crate) fn refresh_and_update(self, urn: &Urn) -> Result<String, Wildcard> {
+    pub fn refresh_and_update(self, urn: &Urn) -> Result<String, Wildcard> {
         self.selecting("up --refresh", "--target", urn)
     }
 
     /// Deploys everything but one resource and its dependents.
-    pub(crate) fn exclude(self, urn: &Urn) -> Result<String, Wildcard> {
+    pub fn exclude(self, urn: &Urn) -> Result<String, Wildcard> {
         Ok(self.command("up", &format!("{} --exclude-dependents", selection("--exclude", urn)?)))
     }
 
-    pub(crate) fn destroy(self, urn: &Urn) -> Result<String, Wildcard> {
+    pub fn destroy(self, urn: &Urn) -> Result<String, Wildcard> {
         self.selecting("destroy", "--target", urn)
     }
 
     /// Removes a resource from the state and leaves it in AWS. This command takes a `*` literally.
-    pub(crate) fn state_delete(self, urn: Option<&Urn>) -> String {
+    pub fn state_delete(self, urn: Option<&Urn>) -> String {
         let urn = urn.map_or(Argument::Placeholder("URN"), |urn| Argument::Known(urn.as_str()));
         self.command("state delete", &urn.to_string())
     }
 
     /// Always has the placeholder: it is advised for a copy of a stack, and must never reach the source.
-    pub(crate) fn empty_state() -> String {
+    pub fn empty_state() -> String {
         Self::UNKNOWN_STACK.command("state delete", "--all")
     }
 
@@ -126,7 +126,7 @@ impl<'a> Pulumi<'a> {
     ///
     /// A URN has only the type of its parent. The provider's is a placeholder too, because the import would give a
     /// provider that the state lacks no settings, and so look in the default region.
-    pub(crate) fn import(self, urn: &Urn, id: Argument<'_>, provider: &ProviderFlags) -> String {
+    pub fn import(self, urn: &Urn, id: Argument<'_>, provider: &ProviderFlags) -> String {
         let is_child = urn.qualified_type() != urn.type_token();
         let options = [(is_child, " --parent <PARENT_URN>"), (provider.is_explicit, " --provider <PROVIDER_URN>")];
         let options: String = options.into_iter().filter_map(|(applies, option)| applies.then_some(option)).collect();
@@ -140,7 +140,7 @@ impl<'a> Pulumi<'a> {
     }
 
     /// Imports the resources that `source` selects. The CLI does not pass its own `--stack` to the converter.
-    pub(crate) fn import_converted(self, source: &str) -> String {
+    pub fn import_converted(self, source: &str) -> String {
         let stack = self.stack.map_or_else(|| "<STACK>".to_owned(), word);
         format!(
             "pulumi import --stack {stack} --from cloudformation --generate-code=false -- --config-stack {stack} {source}"
@@ -148,12 +148,12 @@ impl<'a> Pulumi<'a> {
     }
 
     /// `flags` are those of `config set`, such as `--path`.
-    pub(crate) fn set_config(self, flags: &[&str], key: &str, value: Argument<'_>) -> String {
+    pub fn set_config(self, flags: &[&str], key: &str, value: Argument<'_>) -> String {
         let flags: String = flags.iter().flat_map(|flag| [*flag, " "]).collect();
         self.command("config set", &format!("{flags}{} {value}", shell_quote(key)))
     }
 
-    pub(crate) fn remove_config(self, key: &str) -> String {
+    pub fn remove_config(self, key: &str) -> String {
         self.command("config rm", &shell_quote(key))
     }
 
@@ -189,7 +189,7 @@ impl fmt::Display for Wildcard {
 }
 
 impl ProviderFlags {
-    pub(crate) fn new(is_explicit: bool, region: Argument<'_>, profile: Option<Argument<'_>>) -> Self {
+    pub fn new(is_explicit: bool, region: Argument<'_>, profile: Option<Argument<'_>>) -> Self {
         let flag = |name: &str, argument: Argument<'_>| match argument {
             Argument::Known(value) => format!("--{name} {}", word(value)),
             Argument::Placeholder(_) => format!("--{name} {argument}"),
@@ -202,7 +202,7 @@ impl ProviderFlags {
     }
 
     /// The command that shows how a request has ended, or lists all recent requests.
-    pub(crate) fn request_status(&self, request_token: Option<&str>) -> String {
+    pub fn request_status(&self, request_token: Option<&str>) -> String {
         match request_token {
             Some(token) => {
                 self.aws(&format!("cloudcontrol get-resource-request-status --request-token {}", word(token)))
@@ -212,12 +212,12 @@ impl ProviderFlags {
     }
 
     /// A command of the AWS CLI, such as `ec2 create-default-vpc`, with the provider's region and profile.
-    pub(crate) fn aws(&self, command: &str) -> String {
+    pub fn aws(&self, command: &str) -> String {
         format!("aws {command} {}", self.location)
     }
 
     /// [`Pulumi::import`] for the unparsed URN of a Create. Without a valid one, this only names the command.
-    pub(crate) fn import_created(&self, urn: &str, id: Option<&str>) -> String {
+    pub fn import_created(&self, urn: &str, id: Option<&str>) -> String {
         let id = id.map_or(Argument::Placeholder("ID"), Argument::Known);
         Urn::parse(urn).map_or_else(|_| "pulumi import".to_owned(), |urn| Pulumi::for_step(&urn).import(&urn, id, self))
     }
@@ -231,28 +231,32 @@ impl Default for ProviderFlags {
 }
 
 /// A command of the AWS CLI that concerns a profile and no region, such as `sso login`.
-pub(crate) fn aws_for_profile(command: &str, profile: &str) -> String {
+pub fn aws_for_profile(command: &str, profile: &str) -> String {
     format!("aws {command} --profile {}", word(profile))
 }
 
-/// A command of this binary, such as `explain E34`. It has the binary's path, because a plugin is not on `PATH`.
-pub(crate) fn own(arguments: &str) -> String {
-    static INVOCATION: LazyLock<String> = LazyLock::new(|| {
-        let home = std::env::home_dir().filter(|_| cfg!(unix));
-        invocation(&std::env::current_exe().unwrap_or_default(), home.as_deref())
-    });
-    format!("{} {arguments}", *INVOCATION)
+/// The first word of this binary's commands.
+static INVOCATION: OnceLock<String> = OnceLock::new();
+
+/// Gives the commands of this binary its path, because a plugin is not on `PATH`. Only the first call counts.
+pub fn set_executable(executable: &Path, home: Option<&Path>) {
+    INVOCATION.get_or_init(|| invocation(executable, home));
+}
+
+/// A command of this binary, such as `explain E34`.
+pub fn own(arguments: &str) -> String {
+    format!("{} {arguments}", INVOCATION.get().map_or(PROGRAM, String::as_str))
 }
 
 /// The step that sets the resource option `import`. Every stack runs the program, and would take the same resource.
-pub(crate) fn import_option(id: &str) -> String {
+pub fn import_option(id: &str) -> String {
     format!(
         "set the resource option `import: {}` for one run in this stack only (others would adopt it)",
         yaml_string(id)
     )
 }
 
-/// The first word of a command that starts `executable`. Another program that links this crate gets the plain name.
+/// The first word of a command that starts `executable`. A file that was renamed gets the plain name.
 fn invocation(executable: &Path, home: Option<&Path>) -> String {
     let is_plugin = executable.file_stem().is_some_and(|stem| stem == PROGRAM);
     let (start, path) = match home.filter(|home| home.is_absolute()).map(|home| executable.strip_prefix(home)) {

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use super::encodings::encodings;
 
 /// Replacing every `on` or `42` would make a message unreadable and reveal the secret.
-pub(crate) const MIN_SECRET_LENGTH: usize = 4;
+pub const MIN_SECRET_LENGTH: usize = 4;
 
 /// A match: its length in bytes and its replacement.
 struct Match<'a> {
@@ -15,7 +15,7 @@ struct Match<'a> {
 
 /// A set of secrets that can grow between searches.
 #[derive(Default)]
-pub(crate) struct SecretMatcher {
+pub struct SecretMatcher {
     /// The replacement of each string.
     replacements: HashMap<Vec<u8>, String>,
     /// The distinct lengths of the strings with the same first bytes, longest first.
@@ -26,7 +26,7 @@ pub(crate) struct SecretMatcher {
 
 impl SecretMatcher {
     /// Adds every encoding of `text`, unless it is too short.
-    pub(crate) fn learn(&mut self, text: &str, replacement: &str) {
+    pub fn learn(&mut self, text: &str, replacement: &str) {
         if text.len() >= MIN_SECRET_LENGTH {
             for encoding in encodings(text) {
                 self.add(encoding, replacement);
@@ -49,7 +49,7 @@ impl SecretMatcher {
 
     /// Replaces leftmost-longest matches of at least `min_length` bytes, or returns `None` if there are none. Overlapping
     /// matches are replaced together, so that no part of a secret remains.
-    pub(crate) fn replaced(&self, text: &str, min_length: usize) -> Option<String> {
+    pub fn replaced(&self, text: &str, min_length: usize) -> Option<String> {
         let mut replaced: Option<String> = None;
         let (mut at, mut copied) = (0, 0);
         while at < text.len() {

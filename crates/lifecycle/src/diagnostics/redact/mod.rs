@@ -21,7 +21,7 @@ use crate::state_keys;
 use matcher::{MIN_SECRET_LENGTH, SecretMatcher};
 
 mod encodings;
-pub(crate) mod matcher;
+pub mod matcher;
 
 /// Shorter strings inside secret JSON are usually keywords, which also occur in messages.
 const MIN_LEAF_LENGTH: usize = 8;
@@ -73,7 +73,7 @@ impl Secrets {
     }
 
     /// The secrets that are not booleans.
-    pub(crate) fn strings(&self) -> impl Iterator<Item = &String> {
+    pub fn strings(&self) -> impl Iterator<Item = &String> {
         self.scalars.iter().filter(|text| !matches!(text.as_str(), "true" | "false"))
     }
 
@@ -125,7 +125,7 @@ impl Secrets {
 }
 
 /// Parses a string that contains a JSON object or array.
-pub(crate) fn document(text: &str) -> Option<Json> {
+pub fn document(text: &str) -> Option<Json> {
     let looks_like_json = text.trim_start().starts_with(['{', '[']) && depth(text.as_bytes()) <= MAX_JSON_DEPTH;
     looks_like_json.then(|| serde_json::from_str(text).ok()).flatten()
 }
@@ -146,7 +146,7 @@ fn leaves(text: &str) -> Vec<String> {
 }
 
 /// Adds the secret scalars of `value` to `found`; all of its scalars if `secret` is set.
-pub(crate) fn collect(value: &Value, secret: bool, found: &mut BTreeSet<String>) {
+pub fn collect(value: &Value, secret: bool, found: &mut BTreeSet<String>) {
     match value {
         Value::Secret(inner) => collect(inner, true, found),
         Value::Array(items) => items.iter().for_each(|item| collect(item, secret, found)),

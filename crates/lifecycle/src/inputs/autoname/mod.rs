@@ -9,8 +9,8 @@
 
 mod affixes;
 mod fit;
-pub(crate) mod former;
-pub(crate) mod nested;
+pub mod former;
+pub mod nested;
 pub mod origin;
 mod random;
 mod stems;
@@ -104,7 +104,7 @@ impl Naming<'_> {
     /// pattern rejects every generated name.
     ///
     /// If the service would reject every generated name, returns the failure to report in case the name is required.
-    pub(crate) fn apply(
+    pub fn apply(
         self,
         rule: Option<&NameRule>,
         olds: &Map,
@@ -290,7 +290,7 @@ pub fn looks_generated_by(spec: AutoName, logical_name: &str, name: &str) -> boo
 }
 
 /// Whether `inputs` have a name that looks generated for the resource.
-pub(crate) fn has_generated_name(spec: AutoName, urn: &Urn, inputs: &Map) -> bool {
+pub fn has_generated_name(spec: AutoName, urn: &Urn, inputs: &Map) -> bool {
     let name = inputs.get(spec.property).and_then(|name| name.unsecret().as_str());
     name.is_some_and(|name| looks_generated_by(spec, urn.name(), name))
 }

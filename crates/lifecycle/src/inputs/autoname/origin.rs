@@ -24,7 +24,7 @@ pub enum NameOrigin {
 
 impl NameOrigin {
     /// Whether the provider chose the name in `inputs`. Without a result from Check, the spelling decides.
-    pub(crate) fn is_automatic(checked: Option<Self>, spec: AutoName, urn: &Urn, inputs: &Map) -> bool {
+    pub fn is_automatic(checked: Option<Self>, spec: AutoName, urn: &Urn, inputs: &Map) -> bool {
         checked.map_or_else(|| has_generated_name(spec, urn, inputs), |origin| origin != Self::Program)
     }
 }
@@ -42,18 +42,18 @@ pub struct CheckedName {
 
 impl CheckedName {
     /// The origin of the name in `inputs`, if it is this one.
-    pub(crate) fn origin_in(&self, inputs: &Map) -> Option<NameOrigin> {
+    pub fn origin_in(&self, inputs: &Map) -> Option<NameOrigin> {
         (inputs.get(&self.property)?.unsecret() == self.name.unsecret()).then_some(self.origin)
     }
 
     /// The property and the name, if Check generated it for a new resource.
-    pub(crate) fn generated(&self) -> Option<(String, String)> {
+    pub fn generated(&self) -> Option<(String, String)> {
         let name = self.name.as_str().filter(|_| self.origin == NameOrigin::Generated)?;
         Some((self.property.clone(), name.to_owned()))
     }
 
     /// The generated name, if it has a recognizable random suffix. An engine's pattern may have no random part.
-    pub(crate) fn random(&self, urn: &str) -> Option<String> {
+    pub fn random(&self, urn: &str) -> Option<String> {
         self.generated().map(|(_, name)| name).filter(|name| is_random(name, urn))
     }
 }

@@ -25,19 +25,19 @@ use findings::{Existing, Finding};
 pub use schema::{NamePattern, Schema, Schemas};
 
 mod combinations;
-pub(crate) mod exclusive;
+pub mod exclusive;
 mod findings;
 mod forbidden;
 mod instance;
 mod keywords;
 mod kinds;
 mod messages;
-pub(crate) mod model;
+pub mod model;
 mod outdated;
 mod path;
-pub(crate) mod rules;
+pub mod rules;
 mod schema;
-pub(crate) mod size;
+pub mod size;
 mod walk;
 
 #[cfg(test)]
@@ -70,7 +70,7 @@ impl Validation {
     /// Validates `news`, and omits the violations that the deployed inputs `olds` also have.
     ///
     /// That includes a missing required property that is nested or write-only, because an import produces such inputs.
-    pub(crate) fn since(resource: Resource, olds: &Map, news: &Map, given: Given<'_>) -> Self {
+    pub fn since(resource: Resource, olds: &Map, news: &Map, given: Given<'_>) -> Self {
         let mut found = Findings::of(resource, news, given);
         let has_findings = !found.failures.is_empty() || !found.doubts.is_empty();
         if has_findings && !olds.is_empty() {

@@ -8,7 +8,7 @@ use super::{ConvertError, MAX_DEPTH};
 use crate::model::union;
 
 /// The name of a marker property. In an object type that has it, undeclared keys are not renamed.
-pub(crate) const VERBATIM_KEYS: &str = "\0verbatim";
+pub const VERBATIM_KEYS: &str = "\0verbatim";
 
 /// Converts a resource model to outputs.
 ///

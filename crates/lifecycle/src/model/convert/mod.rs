@@ -54,7 +54,7 @@ pub enum ConvertError {
 
 impl ConvertError {
     /// Prepends `step` to the error's path.
-    pub(crate) fn under(mut self, step: &str) -> Self {
+    pub fn under(mut self, step: &str) -> Self {
         match &mut self {
             Self::Kind { path, .. } | Self::NoForm { path, .. } | Self::Inexact { path } => {
                 *path = if path.is_empty() { step.to_owned() } else { format!("{step}/{path}") };

@@ -110,7 +110,7 @@ fn convert(value: &Value, place: Place, select: Select, depth: usize) -> Result<
 }
 
 /// Returns the placeholder for a null or excluded element, so that its array keeps its length.
-pub(crate) fn empty_like(item: &Value) -> Json {
+pub fn empty_like(item: &Value) -> Json {
     match item.unsecret() {
         Value::Object(_) => Json::Object(JsonMap::new()),
         _ => Json::Null,

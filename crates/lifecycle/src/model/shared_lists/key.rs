@@ -16,24 +16,24 @@ const PROTOCOLS: [(&str, &str); 4] = [("1", "icmp"), ("6", "tcp"), ("17", "udp")
 
 /// It has no `Debug`, because its parts may be secret.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Key {
+pub struct Key {
     /// The parts that AWS never supplies.
-    pub(crate) base: String,
+    pub base: String,
     /// The base with the `filled-in` part, if the entry has one.
-    pub(crate) filled: Option<String>,
+    pub filled: Option<String>,
     /// The base with the alias, if the entry has one.
-    pub(crate) alias: Option<String>,
+    pub alias: Option<String>,
 }
 
 impl Key {
     /// The most specific identity.
-    pub(crate) fn id(&self) -> &str {
+    pub fn id(&self) -> &str {
         self.filled.as_ref().or(self.alias.as_ref()).unwrap_or(&self.base)
     }
 }
 
 impl SharedList {
-    pub(crate) fn key(&self, entry: &Value) -> Key {
+    pub fn key(&self, entry: &Value) -> Key {
         let mut parts: Vec<Cow<'_, str>> = self.key.iter().map(|path| self.part(entry, path)).collect();
         if self.ip_permission
             && let [protocol, from_port, to_port, ..] = parts.as_mut_slice()
@@ -56,12 +56,12 @@ impl SharedList {
         Key { filled: with(self.filled_in), alias: with(self.alias), base }
     }
 
-    pub(crate) fn keys(&self, entries: &[Value]) -> Vec<Key> {
+    pub fn keys(&self, entries: &[Value]) -> Vec<Key> {
         entries.iter().map(|entry| self.key(entry)).collect()
     }
 
     /// Whether a path leads into the list, and selects a part of the key of the entry at `index`.
-    pub(crate) fn is_key_selected(&self, path: &PropertyPath, index: usize) -> bool {
+    pub fn is_key_selected(&self, path: &PropertyPath, index: usize) -> bool {
         let Some((list, [entry, inside @ ..])) = path.segments().split_at_checked(self.path.split('/').count()) else {
             return false;
         };
@@ -78,14 +78,14 @@ impl SharedList {
     }
 
     /// The keys of the entries that AWS creates itself.
-    pub(crate) fn default_keys(&self) -> Vec<Key> {
+    pub fn default_keys(&self) -> Vec<Key> {
         let entry =
             |members: &[(&str, &str)]| Value::object(members.iter().map(|(name, it)| (*name, Value::from(*it))));
         self.default.iter().map(|members| self.key(&entry(members))).collect()
     }
 
     /// Whether AWS may have created the entry itself. Any other string, such as a description, shows that it has not.
-    pub(crate) fn is_default(&self, entry: &Value) -> bool {
+    pub fn is_default(&self, entry: &Value) -> bool {
         let mut properties = entry.unsecret().as_object().into_iter().flatten();
         self.default_keys().contains(&self.key(entry))
             && properties.all(|(name, value)| {
@@ -93,7 +93,7 @@ impl SharedList {
             })
     }
 
-    pub(crate) fn has_secret_key(&self, entry: &Value) -> bool {
+    pub fn has_secret_key(&self, entry: &Value) -> bool {
         entry.is_secret() || self.key_paths().flat_map(|path| leaves(entry, path)).any(|(_, is_secret)| is_secret)
     }
 
@@ -102,7 +102,7 @@ impl SharedList {
     }
 
     /// Describes an entry by its key, without secrets.
-    pub(crate) fn label(&self, entry: &Value) -> String {
+    pub fn label(&self, entry: &Value) -> String {
         let mut parts = Vec::new();
         for path in self.key_paths() {
             for (value, is_secret) in leaves(entry, path) {
@@ -123,7 +123,7 @@ impl SharedList {
     }
 
     /// The parts of an entry's key that the stack's config may show: a rule's ports, or a name in IAM.
-    pub(crate) fn public_name(&self, entry: &Value) -> String {
+    pub fn public_name(&self, entry: &Value) -> String {
         let count = if self.ip_permission { 3 } else { usize::from(self.grants_access()) };
         let leaves = self.key.iter().take(count).flat_map(|path| leaves(entry, path));
         let texts = leaves.filter(|(_, is_secret)| !is_secret).filter_map(|(value, _)| text(value));
@@ -131,7 +131,7 @@ impl SharedList {
     }
 
     /// Whether a digest of the entry's key could not give away an address or another secret.
-    pub(crate) fn has_public_key(&self, entry: &Value) -> bool {
+    pub fn has_public_key(&self, entry: &Value) -> bool {
         !self.secret.iter().any(|path| self.key.contains(path)) && !self.has_secret_key(entry)
     }
 
@@ -200,7 +200,7 @@ fn masked_url(text: &str) -> Option<String> {
 }
 
 /// Cuts a URL down to its host. The rest often holds a token, which only the entry's own resource marks as secret.
-pub(crate) fn without_credentials(text: String) -> String {
+pub fn without_credentials(text: String) -> String {
     let Some((scheme, rest)) = text.split_once("://") else { return text };
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
     if authority == rest && !authority.contains('@') {

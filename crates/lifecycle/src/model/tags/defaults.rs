@@ -47,12 +47,7 @@ pub fn merge(resource: Resource, defaults: &DefaultTags, inputs: &mut Map) -> Re
 /// Like [`merge`] for tags without a declared format, and returns whether that was possible.
 ///
 /// The program's tags show the format. If it has none, `empty` does, which is the collection that the schema allows.
-pub(crate) fn merge_untyped(
-    property: Property,
-    empty: Option<Value>,
-    defaults: &DefaultTags,
-    inputs: &mut Map,
-) -> bool {
+pub fn merge_untyped(property: Property, empty: Option<Value>, defaults: &DefaultTags, inputs: &mut Map) -> bool {
     let given = inputs.get(property.name()).filter(|tags| tags.as_array().is_none_or(|tags| !tags.is_empty()));
     let Some(mut tags) = given.cloned().or(empty) else { return false };
     let is_scalar = |value: &Value| !matches!(value.unsecret(), Value::Object(_) | Value::Array(_));

@@ -8,10 +8,10 @@ pub use rules::{TagRules, is_managed};
 
 pub mod defaults;
 pub mod ignored;
-pub(crate) mod immutable;
+pub mod immutable;
 mod names;
 mod rules;
-pub(crate) mod service;
+pub mod service;
 
 /// The tags of `defaultTags`. Values are strings and may be secret.
 pub type DefaultTags = BTreeMap<String, Value>;
@@ -23,7 +23,7 @@ pub fn key(tag: &Value) -> Option<&str> {
 }
 
 /// The keys of a list or map of tags.
-pub(crate) fn keys(tags: Option<&Value>) -> HashSet<&str> {
+pub fn keys(tags: Option<&Value>) -> HashSet<&str> {
     match tags.map(Value::unsecret) {
         Some(Value::Array(items)) => items.iter().filter_map(key).collect(),
         Some(Value::Object(members)) => members.keys().map(String::as_str).collect(),

@@ -4,9 +4,9 @@
 
 use metadata::view::{Operation, Resource};
 
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::message_patterns::{ROLE_NOT_PROPAGATED, contains_any};
-use crate::aws::denial;
+use crate::cloud::classify::ErrorClass;
+use crate::cloud::denial;
+use crate::cloud::message_patterns::{ROLE_NOT_PROPAGATED, contains_any};
 use crate::diagnostics::commands;
 use crate::diagnostics::manual::{Advice, Topic};
 use crate::model::resource_type::is_extension;
@@ -61,7 +61,7 @@ pub(super) fn in_message(class: ErrorClass, message: &str) -> bool {
 }
 
 /// Returns the IAM actions for an operation and the read after a create or update: Cloud Control's, then the handlers'.
-pub(crate) fn actions(resource: Resource, operation: Operation) -> Vec<&'static str> {
+pub fn actions(resource: Resource, operation: Operation) -> Vec<&'static str> {
     const READ: &str = "cloudformation:GetResource";
     const WAIT: &str = "cloudformation:GetResourceRequestStatus";
     let (calls, handlers): (&[_], &[_]) = match operation {
@@ -85,7 +85,7 @@ pub(crate) fn actions(resource: Resource, operation: Operation) -> Vec<&'static 
 #[cfg(test)]
 mod tests {
     use super::in_message;
-    use crate::aws::cloud_control::classify::ErrorClass;
+    use crate::cloud::classify::ErrorClass;
 
     #[test]
     fn denials_under_generic_codes_are_recognized() {

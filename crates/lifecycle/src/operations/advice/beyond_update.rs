@@ -3,14 +3,14 @@
 use metadata::view::Resource;
 use value::{Map, Urn, Value};
 
-use crate::aws::cloud_control::Model;
+use crate::cloud::Model;
 use crate::diagnostics::commands::Pulumi;
 use crate::model::marks::Mark;
 use crate::model::place::Object;
 use crate::model::updates::{self, NOT_RESENT};
 
 /// Explains [`crate::change::obstacles::unchangeable`].
-pub(in crate::lifecycle) fn cannot_be_changed(paths: &[String]) -> String {
+pub(in crate::operations) fn cannot_be_changed(paths: &[String]) -> String {
     format!(
         "Cloud Control cannot change {} in place.\n  \
          Make the change directly in AWS, and list the property in `ignoreChanges`.",
@@ -22,7 +22,7 @@ pub(in crate::lifecycle) fn cannot_be_changed(paths: &[String]) -> String {
 ///
 /// They do not cause a replacement, because AWS never returns some values that it has applied. No read shows whether a
 /// `one-time` input took effect, and its step deletes what may be a restored database, so the note only guesses.
-pub(in crate::lifecycle) fn unapplied_create_only(
+pub(in crate::operations) fn unapplied_create_only(
     resource: Resource,
     urn: &Urn,
     inputs: &Map,

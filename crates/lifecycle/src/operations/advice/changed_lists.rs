@@ -12,7 +12,7 @@ const LOOKALIKES: &str =
     "Some items of the list differ only in values that AWS does not return, so it is unclear which item is which.";
 
 /// The error of an update that would undo changes in AWS.
-pub(in crate::lifecycle) fn overwrites(changes: &[LiveChange], urn: &Urn) -> String {
+pub(in crate::operations) fn overwrites(changes: &[LiveChange], urn: &Urn) -> String {
     format!(
         "updating resource: nothing was changed, because the update would overwrite changes that were made outside the \
          program:\n{}\n  \
@@ -27,7 +27,7 @@ pub(in crate::lifecycle) fn overwrites(changes: &[LiveChange], urn: &Urn) -> Str
 }
 
 /// The warning before a write that removes values of unknown origin from entries that no read tells apart.
-pub(in crate::lifecycle) fn in_lookalikes(values: &[LiveChange]) -> Option<String> {
+pub(in crate::operations) fn in_lookalikes(values: &[LiveChange]) -> Option<String> {
     let mut lists = Vec::from_iter(values.iter().filter_map(|value| value.path.split('[').next()));
     lists.dedup();
     (!lists.is_empty()).then(|| {
@@ -55,7 +55,7 @@ fn describe(LiveChange { path, entry, value }: &LiveChange) -> String {
 }
 
 /// The error of an update that would have to guess what becomes of such a change.
-pub(in crate::lifecycle) fn conflict(conflict: &Conflict, urn: &Urn, ignore_changes: &IgnoreChanges) -> String {
+pub(in crate::operations) fn conflict(conflict: &Conflict, urn: &Urn, ignore_changes: &IgnoreChanges) -> String {
     let Conflict { kind, path } = conflict;
     let cause = match kind {
         ConflictKind::UnmatchedEntry => format!(

@@ -7,10 +7,10 @@ use metadata::view::Resource;
 use value::Urn;
 
 use super::{class, data, id_format, is_about_the_resource};
-use crate::aws::cloud_control::CloudError;
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::message_patterns::{BLOCKED_AFTER_DELETE, contains_any};
-use crate::aws::cloud_control::tracking::Existence;
+use crate::cloud::CloudError;
+use crate::cloud::classify::ErrorClass;
+use crate::cloud::message_patterns::{BLOCKED_AFTER_DELETE, contains_any};
+use crate::cloud::receipt::Existence;
 use crate::diagnostics::commands::{self, Argument, ProviderFlags, Pulumi};
 use crate::diagnostics::manual::{Advice, Topic};
 use crate::diagnostics::redact::Secrets;
@@ -19,18 +19,18 @@ use crate::step::Namesake;
 /// What the provider knows about a failed create besides its error.
 #[derive(Default)]
 pub struct Facts {
-    pub(in crate::lifecycle) existence: Existence,
+    pub(in crate::operations) existence: Existence,
     /// A replaced resource of the stack that had the name.
-    pub(in crate::lifecycle) namesake: Option<Namesake>,
+    pub(in crate::operations) namesake: Option<Namesake>,
     /// The id of the entry that the create replaces. A forced replacement looks like the create of a new resource.
-    pub(in crate::lifecycle) replaces: Option<String>,
-    pub(in crate::lifecycle) provider: ProviderFlags,
+    pub(in crate::operations) replaces: Option<String>,
+    pub(in crate::operations) provider: ProviderFlags,
     /// Those of the inputs, which an id may contain.
-    pub(in crate::lifecycle) secrets: Secrets,
+    pub(in crate::operations) secrets: Secrets,
 }
 
 /// The step that imports `id` in place of the entry `current`. The engine ignores an id that the entry has already.
-pub(crate) fn import(resource: Option<Resource>, id: &str, current: &str) -> String {
+pub fn import(resource: Option<Resource>, id: &str, current: &str) -> String {
     let json = resource.filter(|_| id == current).and_then(|resource| json_identifier(resource, id));
     commands::import_option(json.as_deref().unwrap_or(id))
 }
@@ -41,7 +41,7 @@ pub(super) fn import_command(resource: Resource, urn: &Urn, id: Option<&str>, fa
 }
 
 /// The same for a call whose URN may not name the stack.
-pub(in crate::lifecycle) fn import_into(
+pub(in crate::operations) fn import_into(
     pulumi: Pulumi<'_>,
     resource: Resource,
     urn: &Urn,
@@ -62,7 +62,7 @@ pub(in crate::lifecycle) fn import_into(
 }
 
 /// The warning for a planned create whose name another resource gives up only at the end of the run.
-pub(in crate::lifecycle) fn warning(resource: Resource, urn: &Urn, holder: &Namesake) -> Option<String> {
+pub(in crate::operations) fn warning(resource: Resource, urn: &Urn, holder: &Namesake) -> Option<String> {
     (holder.replaced_by.is_none() && holder.urn != *urn).then(|| {
         format!(
             "this create fails while the old resource of `{0}` has the same name.\n  \

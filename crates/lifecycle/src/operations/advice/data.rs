@@ -5,7 +5,7 @@ use crate::model::existence::{self, Class};
 /// The lines about the cost of replacing a resource of this type, if it holds data.
 ///
 /// The engine reads both options from the old resource's state, so adding one together with the change keeps nothing.
-pub(crate) fn cost(cfn_type: &str) -> Option<String> {
+pub fn cost(cfn_type: &str) -> Option<String> {
     existence::class_of_type(cfn_type).map(|class| {
         let contents = contents(class);
         format!(
@@ -19,7 +19,7 @@ pub(crate) fn cost(cfn_type: &str) -> Option<String> {
 }
 
 /// [`cost`] as the end of a message that advises a replacement.
-pub(crate) fn cost_clause(cfn_type: &str) -> String {
+pub fn cost_clause(cfn_type: &str) -> String {
     cost(cfn_type).unwrap_or_default()
 }
 
@@ -34,12 +34,12 @@ pub(super) fn loss(cfn_type: &str) -> String {
 }
 
 /// [`loss`] as the end of a message, if the type holds data.
-pub(crate) fn loss_clause(cfn_type: &str) -> String {
+pub fn loss_clause(cfn_type: &str) -> String {
     if existence::is_stateful(cfn_type) { loss(cfn_type) } else { String::new() }
 }
 
 /// The step that applies a change which AWS rejects, without a loss.
-pub(in crate::lifecycle) fn second_resource(cfn_type: &str) -> String {
+pub(in crate::operations) fn second_resource(cfn_type: &str) -> String {
     let last = if existence::class_of_type(cfn_type) == Some(Class::Identity) { "move to it" } else { "copy the data" };
     format!("revert the change, declare a second resource with another name, and {last}")
 }

@@ -6,7 +6,7 @@ use crate::diagnostics::commands::Pulumi;
 use crate::state::stored::unaccepted::Unaccepted;
 
 /// The warning of a deployment that has seen such changes. The drift job shows their values.
-pub(in crate::lifecycle) fn unaccepted(changes: &Unaccepted, urn: &Urn) -> Option<String> {
+pub(in crate::operations) fn unaccepted(changes: &Unaccepted, urn: &Urn) -> Option<String> {
     (!changes.is_empty()).then(|| {
         format!(
             "AWS has changed values or items that the program lacks: {}.\n  \

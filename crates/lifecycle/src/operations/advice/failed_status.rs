@@ -11,7 +11,7 @@ use crate::model::status::FailedStatus;
 const FAILED: &str = "AWS reports this resource as failed";
 
 /// Without a status, the type is one whose failed create no update completes.
-pub(in crate::lifecycle) fn after_create(
+pub(in crate::operations) fn after_create(
     resource: Resource,
     urn: &Urn,
     status: Option<FailedStatus<'_>>,
@@ -40,7 +40,7 @@ pub(in crate::lifecycle) fn after_create(
 }
 
 /// The warning for a run that finishes a failed update. A replacement could lose data, so it is not advised.
-pub(in crate::lifecycle) fn stays_failed(status: &FailedStatus<'_>) -> String {
+pub(in crate::operations) fn stays_failed(status: &FailedStatus<'_>) -> String {
     format!(
         "this run has finished the failed update, but AWS still reports a failed status ({status}). \
          No later run repeats this update.\n  \
@@ -50,6 +50,6 @@ pub(in crate::lifecycle) fn stays_failed(status: &FailedStatus<'_>) -> String {
 }
 
 /// The error with which a refresh preserves the record of a failed update.
-pub(in crate::lifecycle) fn not_refreshed(status: &FailedStatus<'_>) -> String {
+pub(in crate::operations) fn not_refreshed(status: &FailedStatus<'_>) -> String {
     format!("{FAILED} ({status}) after an unfinished update, so it is not refreshed until `pulumi up` succeeds")
 }

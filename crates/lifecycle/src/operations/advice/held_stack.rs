@@ -4,15 +4,15 @@ use metadata::view::Resource;
 use value::{PropertyPath, Urn};
 
 use super::{access_denied, class, mentions};
-use crate::aws::cloud_control::CloudError;
-use crate::aws::cloud_control::classify::ErrorClass;
+use crate::cloud::CloudError;
+use crate::cloud::classify::ErrorClass;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
 use crate::model::requests::Failure;
 
 /// The write that an earlier run left unfinished.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Unfinished {
+pub enum Unfinished {
     Create,
     Update,
 }
@@ -23,7 +23,7 @@ pub(crate) enum Unfinished {
 /// A plain `--exclude` is unsafe. It deploys the dependents as if the write had succeeded. It also deletes what the
 /// resource still uses, because a partial state makes the engine record the new program's dependencies. With
 /// `--exclude-dependents`, the engine spares the resource's ancestors with all their children, and so the whole stack.
-pub(crate) fn with_exclusion(mut failure: Failure, write: Unfinished, pulumi: Pulumi<'_>, urn: &Urn) -> Failure {
+pub fn with_exclusion(mut failure: Failure, write: Unfinished, pulumi: Pulumi<'_>, urn: &Urn) -> Failure {
     let write = match write {
         Unfinished::Create => "create",
         Unfinished::Update => "update",
@@ -46,7 +46,7 @@ pub(crate) fn with_exclusion(mut failure: Failure, write: Unfinished, pulumi: Pu
 }
 
 /// The note for a failed update that had nothing to send but the inputs at `paths`.
-pub(in crate::lifecycle) fn only_restores(resource: Resource, paths: &[PropertyPath], error: &CloudError) -> String {
+pub(in crate::operations) fn only_restores(resource: Resource, paths: &[PropertyPath], error: &CloudError) -> String {
     let mut note = format!(
         "\n  note: this update only restores write-only inputs after an earlier failure, which may have changed {}.",
         listed(resource, paths)
@@ -61,7 +61,7 @@ pub(in crate::lifecycle) fn only_restores(resource: Resource, paths: &[PropertyP
 }
 
 /// The warning for a successful update that ends the attempts to restore the ignored inputs at `paths`.
-pub(in crate::lifecycle) fn never_restored(resource: Resource, paths: &[PropertyPath]) -> Option<String> {
+pub(in crate::operations) fn never_restored(resource: Resource, paths: &[PropertyPath]) -> Option<String> {
     (!paths.is_empty()).then(|| {
         format!(
             "an earlier, failed update may have changed {}, which this update did not send because of \

@@ -7,15 +7,15 @@ use crate::change::patch::Entries;
 use crate::change::plan::Plan;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
-use crate::lifecycle::sides::Sides;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::operations::sides::Sides;
 use crate::state::stored::StoredState;
 use crate::state::unlisted::Fate;
 use crate::state::{growing, immutable, masks, write_only};
 
 /// The warnings for an update, and its preview, about masks in the program and entries that it removes.
-pub(in crate::lifecycle) fn of_update(resource_type: ResourceType, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
+pub(in crate::operations) fn of_update(resource_type: ResourceType, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
     let (state, news) = (&sides.state, &*sides.news);
     let Some(olds) = sides.recorded().inputs.filter(|_| !plan.detailed.is_empty()) else { return Vec::new() };
     let mut warnings = Vec::from_iter(printed_masks(resource_type, state, news));
@@ -47,7 +47,7 @@ fn printed_masks(resource_type: ResourceType, state: &StoredState, news: &Map) -
 }
 
 /// The error of a preview whose update would send a placeholder for a secret. The update itself judges a new read.
-pub(in crate::lifecycle) fn planned_guess(
+pub(in crate::operations) fn planned_guess(
     resource_type: ResourceType,
     sides: &Sides<'_>,
     plan: &Plan,
@@ -67,7 +67,7 @@ pub(in crate::lifecycle) fn planned_guess(
     (!paths.is_empty()).then(|| guessed_secrets(&paths))
 }
 
-pub(in crate::lifecycle) fn guessed_secrets(paths: &[String]) -> String {
+pub(in crate::operations) fn guessed_secrets(paths: &[String]) -> String {
     format!(
         "updating resource: nothing was changed, because the update would overwrite {} with a placeholder.\n  \
          AWS does not return the real value, and the program has none.\n  \
@@ -78,7 +78,7 @@ pub(in crate::lifecycle) fn guessed_secrets(paths: &[String]) -> String {
 }
 
 /// The error of an update that would remove entries which no plan has shown.
-pub(in crate::lifecycle) fn blocking(lists: &[Entries], urn: &Urn) -> String {
+pub(in crate::operations) fn blocking(lists: &[Entries], urn: &Urn) -> String {
     format!(
         "updating resource: nothing was changed, because the update would remove items that the plan did not show, \
          {}.\n  \
@@ -104,7 +104,7 @@ pub(super) fn refresh_step(introduction: &str, urn: &Urn) -> String {
 }
 
 /// The warnings of a refresh that found another value in AWS for inputs that no update can restore.
-pub(in crate::lifecycle) fn immutable_drift(resource: Resource, paths: &[String]) -> Vec<String> {
+pub(in crate::operations) fn immutable_drift(resource: Resource, paths: &[String]) -> Vec<String> {
     let (grown, others): (Vec<_>, Vec<_>) =
         paths.iter().map(String::as_str).partition(|path| growing::has(resource, path));
     let mut warnings = Vec::new();
@@ -131,7 +131,7 @@ pub(in crate::lifecycle) fn immutable_drift(resource: Resource, paths: &[String]
 }
 
 /// The warning for a replacement whose cause may be a refresh by the Go provider or an earlier release.
-pub(in crate::lifecycle) fn earlier_refresh(resource: Resource, sides: &Sides<'_>, plan: &Plan) -> Option<String> {
+pub(in crate::operations) fn earlier_refresh(resource: Resource, sides: &Sides<'_>, plan: &Plan) -> Option<String> {
     let may_be_drift = |name: &&String| {
         immutable::can_drift(resource, name) && sides.news.get(*name).is_none_or(|new| !new.contains_unknown())
     };

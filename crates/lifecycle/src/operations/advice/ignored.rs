@@ -12,7 +12,7 @@ use crate::model::requests::ChangeKind;
 /// The warnings for paths that start with another spelling of an input, such as AWS's `RetentionInDays`.
 ///
 /// Other unknown paths get none, because a transform may set one path on resources of every type.
-pub(in crate::lifecycle) fn misspelled(resource: Resource, ignore_changes: &IgnoreChanges) -> Vec<String> {
+pub(in crate::operations) fn misspelled(resource: Resource, ignore_changes: &IgnoreChanges) -> Vec<String> {
     let folded = |name: &str| name.replace('_', "").to_lowercase();
     let warning = |path: &PropertyPath| {
         let Some(Segment::Key(first)) = path.segments().first() else { return None };
@@ -35,7 +35,7 @@ pub(in crate::lifecycle) fn misspelled(resource: Resource, ignore_changes: &Igno
 }
 
 /// The warnings for values that the plan showed and the update does not send.
-pub(in crate::lifecycle) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec<String> {
+pub(in crate::operations) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec<String> {
     let parsed = plan.detailed.iter().filter_map(|(path, kind)| Some((PropertyPath::parse(path).ok()?, *kind)));
     let changes: Vec<_> = parsed.collect();
     // A deleted element has its old index, and so is another one.
@@ -62,7 +62,7 @@ pub(in crate::lifecycle) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec<
 }
 
 /// The error of an update that might reset an ignored value.
-pub(in crate::lifecycle) fn blocking(lists: &[String], urn: &Urn) -> String {
+pub(in crate::operations) fn blocking(lists: &[String], urn: &Urn) -> String {
     format!(
         "updating resource: nothing was changed, because the update could overwrite an ignored value in {}.\n  \
          A value under `ignoreChanges` has changed in AWS, and its list item matches none in the program.\n  \
@@ -73,7 +73,7 @@ pub(in crate::lifecycle) fn blocking(lists: &[String], urn: &Urn) -> String {
 }
 
 /// The error of an update that would add an entry with a wrong key to these shared lists.
-pub(in crate::lifecycle) fn unreliable_keys(lists: &[String]) -> String {
+pub(in crate::operations) fn unreliable_keys(lists: &[String]) -> String {
     let lists = lists.join(", ");
     format!(
         "updating resource: nothing was changed, because `ignoreChanges` names a value that identifies an item of \

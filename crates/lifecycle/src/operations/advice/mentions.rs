@@ -4,7 +4,7 @@
 
 use metadata::view::{Properties, Resource, Type};
 
-use crate::aws::cloud_control::message_patterns::BOILERPLATE;
+use crate::cloud::message_patterns::BOILERPLATE;
 use crate::model::resource_type::is_extension;
 
 pub(super) const MAX_LISTED: usize = 5;

@@ -10,13 +10,13 @@
 use metadata::view::{Operation, Resource};
 use value::{Map, Urn, Value};
 
-use crate::aws::cloud_control::CloudError;
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::error::CloudErrorKind;
-use crate::aws::cloud_control::message_patterns::{DELETION_PROTECTED, NOT_EMPTY, contains_any};
-use crate::aws::cloud_control::status::code;
-use crate::aws::cloud_control::tracking::Existence;
 use crate::change::plan::Plan;
+use crate::cloud::CloudError;
+use crate::cloud::classify::ErrorClass;
+use crate::cloud::error::CloudErrorKind;
+use crate::cloud::message_patterns::{DELETION_PROTECTED, NOT_EMPTY, contains_any};
+use crate::cloud::receipt::Existence;
+use crate::cloud::status::code;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::hints::CHECK_NETWORK;
 use crate::diagnostics::manual::{Advice, Topic};
@@ -29,10 +29,10 @@ mod access_denied;
 pub(super) mod beyond_update;
 pub(super) mod changed_lists;
 pub mod collision;
-pub(crate) mod data;
+pub mod data;
 pub(super) mod drift;
 pub(super) mod failed_status;
-pub(crate) mod held_stack;
+pub mod held_stack;
 pub(super) mod hidden;
 pub(super) mod ignored;
 pub mod interrupted;
@@ -49,7 +49,7 @@ pub(super) mod unfinished;
 pub(super) mod unseen_inputs;
 mod unwritten;
 
-pub(crate) use access_denied::actions as iam_actions;
+pub use access_denied::actions as iam_actions;
 use interrupted::{REFRESH_FIRST, RESUME, RETRY};
 use refused_update::Attempt;
 use replacement::Order;
@@ -207,7 +207,7 @@ pub fn read(resource: Resource, id: &str, error: &CloudError) -> String {
 }
 
 /// Formats the error message of a failed List.
-pub(crate) fn list(resource: Resource, error: &CloudError) -> String {
+pub fn list(resource: Resource, error: &CloudError) -> String {
     advised(error, &general(resource, Operation::List, Pulumi::UNKNOWN_STACK, error))
 }
 
@@ -309,7 +309,7 @@ pub fn delete(resource: Resource, urn: &Urn, id: &str, is_replaced: bool, error:
 
 /// The end of a sentence that says how to record an edit for a failed Delete. After a partial destroy, a plain `up`
 /// would create the rest of the stack again.
-pub(crate) fn deploy_alone(urn: Option<&Urn>) -> String {
+pub fn deploy_alone(urn: Option<&Urn>) -> String {
     const WITHOUT_COMMAND: &str = "deploy it. A plain `pulumi up` also creates again whatever a destroy has deleted.";
     match urn.map(|urn| Pulumi::UNKNOWN_STACK.update(urn)) {
         Some(Ok(command)) => format!("deploy it:\n    {command}"),

@@ -9,8 +9,8 @@ use serde_json::Value as Json;
 use value::Urn;
 
 use super::{class, hidden, mentions, to_failure};
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::{CloudError, UpdateFailure};
+use crate::cloud::classify::ErrorClass;
+use crate::cloud::{CloudError, UpdateFailure};
 use crate::diagnostics::manual::Topic;
 use crate::model::marks::{Cursor, Mark};
 use crate::model::requests::Failure;
@@ -26,7 +26,7 @@ struct Share {
 }
 
 /// Whether the request was rejected for the size of `document`, before any handler ran.
-pub(in crate::lifecycle) fn is_cause(failure: &UpdateFailure, document: &Json) -> bool {
+pub(in crate::operations) fn is_cause(failure: &UpdateFailure, document: &Json) -> bool {
     let UpdateFailure { error, unsettled, .. } = failure;
     !unsettled
         && !error.accepted
@@ -36,7 +36,7 @@ pub(in crate::lifecycle) fn is_cause(failure: &UpdateFailure, document: &Json) -
 }
 
 /// Returns the failure for such a rejection. It omits AWS's message, which adds nothing and may quote the patch.
-pub(in crate::lifecycle) fn failure(resource: Resource, urn: &Urn, document: &Json, error: &CloudError) -> Failure {
+pub(in crate::operations) fn failure(resource: Resource, urn: &Urn, document: &Json, error: &CloudError) -> Failure {
     let (path, share) = largest_property(resource, document);
     let reason =
         if share.has_list { " A list is sent whole, with all that AWS or others have added to it." } else { "" };

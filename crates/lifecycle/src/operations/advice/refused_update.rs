@@ -19,26 +19,24 @@ use super::beyond_update::cannot_be_changed;
 use super::replacement::{self, Order};
 use super::service_errors::may_need_replacement;
 use super::{class, mentions, unpatchable_properties, unwritten};
-use crate::aws::cloud_control::CloudError;
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::message_patterns::{
-    INVALID_MODEL, LISTS_UPDATABLE, NOT_UPDATABLE, contains_any, may_pass,
-};
 use crate::change::obstacles;
 use crate::change::plan::Plan;
+use crate::cloud::CloudError;
+use crate::cloud::classify::ErrorClass;
+use crate::cloud::message_patterns::{INVALID_MODEL, LISTS_UPDATABLE, NOT_UPDATABLE, contains_any, may_pass};
 use crate::diagnostics::manual::{Advice, Topic};
 use crate::model::marks::{Cursor, Mark};
 use crate::state::stored::Write;
 
 /// An update that has failed.
 #[derive(Clone, Copy)]
-pub(in crate::lifecycle) struct Attempt<'a> {
-    pub(in crate::lifecycle) resource: Resource,
-    pub(in crate::lifecycle) urn: &'a Urn,
-    pub(in crate::lifecycle) plan: &'a Plan,
-    pub(in crate::lifecycle) order: Order,
+pub(in crate::operations) struct Attempt<'a> {
+    pub(in crate::operations) resource: Resource,
+    pub(in crate::operations) urn: &'a Urn,
+    pub(in crate::operations) plan: &'a Plan,
+    pub(in crate::operations) order: Order,
     /// `None` for a caller without the inputs.
-    pub(in crate::lifecycle) write: Option<Write<'a>>,
+    pub(in crate::operations) write: Option<Write<'a>>,
 }
 
 /// The reason to blame changed inputs.

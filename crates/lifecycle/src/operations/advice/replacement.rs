@@ -11,7 +11,7 @@ use crate::model::existence;
 
 /// The order in which a planned replacement would run, and whether the other one could work.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::lifecycle) enum Order {
+pub(in crate::operations) enum Order {
     CreatesFirst,
     /// It deletes first only because nothing shows that both resources can coexist. A policy would lapse meanwhile, so
     /// `--replace` is the safer way.

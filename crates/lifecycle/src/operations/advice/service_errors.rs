@@ -6,9 +6,9 @@
 use metadata::view::{Operation, Resource};
 
 use super::{access_denied, id_format, mentions};
-use crate::aws::cloud_control::CloudError;
-use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::message_patterns::{
+use crate::cloud::CloudError;
+use crate::cloud::classify::ErrorClass;
+use crate::cloud::message_patterns::{
     BLOCKED_AFTER_DELETE, INVALID_TOKEN, NOT_UPDATABLE, QUOTA_REACHED, TEMPORARY, THROTTLED, UNAVAILABLE, contains_any,
 };
 use crate::diagnostics::commands::Pulumi;

@@ -11,7 +11,7 @@ use crate::state::stored::{StoredState, Write};
 const MAX_KNOWN_ENTRIES: usize = 50;
 
 /// The one warning after a refresh or an update about the entries that the read `earlier` lacked.
-pub(in crate::lifecycle) fn new_entries(state: &StoredState, earlier: &Map) -> Option<String> {
+pub(in crate::operations) fn new_entries(state: &StoredState, earlier: &Map) -> Option<String> {
     let lists =
         messages(&state.foreign_entries(earlier, Foreign::New), |list, entries| format!("in {list}: {entries}"));
     (!lists.is_empty()).then(|| {
@@ -27,7 +27,7 @@ pub(in crate::lifecycle) fn new_entries(state: &StoredState, earlier: &Map) -> O
 }
 
 /// The information after a refresh about the other foreign entries.
-pub(in crate::lifecycle) fn foreign(state: &StoredState, earlier: &Map) -> Vec<String> {
+pub(in crate::operations) fn foreign(state: &StoredState, earlier: &Map) -> Vec<String> {
     let message = |Finding { list, entries }: &Finding| {
         let (shown, rest) = entries.split_at(entries.len().min(MAX_KNOWN_ENTRIES));
         let rest = if rest.is_empty() { String::new() } else { format!(" and {} more in the outputs", rest.len()) };
@@ -40,7 +40,7 @@ pub(in crate::lifecycle) fn foreign(state: &StoredState, earlier: &Map) -> Vec<S
 }
 
 /// The warnings after a refresh.
-pub(in crate::lifecycle) fn suspects(state: &StoredState) -> Vec<String> {
+pub(in crate::operations) fn suspects(state: &StoredState) -> Vec<String> {
     messages(&state.foreign_entries(state.outputs(), Foreign::Suspect), |list, entries| {
         format!(
             "{list} lost an item of the program in AWS, and gained others: {entries}.\n  \
@@ -52,7 +52,7 @@ pub(in crate::lifecycle) fn suspects(state: &StoredState) -> Vec<String> {
 }
 
 /// The warnings for the update that takes over an import.
-pub(in crate::lifecycle) fn omitted(findings: &[Finding]) -> Vec<String> {
+pub(in crate::operations) fn omitted(findings: &[Finding]) -> Vec<String> {
     messages(findings, |list, entries| {
         format!(
             "imported items of {list} that the program does not list stay in AWS: {entries}.\n  \
@@ -64,7 +64,7 @@ pub(in crate::lifecycle) fn omitted(findings: &[Finding]) -> Vec<String> {
 
 /// The warnings for an update, and its preview, about removed entries that the program may never have listed. Unless the
 /// list is exclusive, the user has been asked about each.
-pub(in crate::lifecycle) fn removed(
+pub(in crate::operations) fn removed(
     resource_type: ResourceType,
     state: &StoredState,
     news: &Map,
@@ -103,7 +103,7 @@ pub(in crate::lifecycle) fn removed(
 }
 
 /// The warnings for an update that drops entries which it cannot find.
-pub(in crate::lifecycle) fn unidentified(
+pub(in crate::operations) fn unidentified(
     resource_type: ResourceType,
     state: &StoredState,
     write: Write<'_>,

@@ -3,7 +3,7 @@
 use crate::state::last_write::{Survivors, Verdict};
 
 /// Returns `None` if the general warning about an ignored value says all that is known.
-pub(in crate::lifecycle) fn warning(survivors: &Survivors) -> Option<String> {
+pub(in crate::operations) fn warning(survivors: &Survivors) -> Option<String> {
     let explanation = match survivors.verdict {
         Verdict::Accepted => {
             "They are probably defaults of AWS that an earlier refresh stored as inputs, so they no longer count as \

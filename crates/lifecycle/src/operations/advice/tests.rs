@@ -3,8 +3,8 @@
 
 use super::collision::Facts;
 use super::*;
-use crate::aws::cloud_control::error::Report;
-use crate::aws::cloud_control::event::Hook;
+use crate::cloud::error::Report;
+use crate::cloud::event::Hook;
 use crate::diagnostics::redact::Secrets;
 use crate::step::Namesake;
 

@@ -8,7 +8,7 @@ use crate::state::unapplied::Unapplied;
 /// Longer values are usually documents.
 const MAX_VALUE_LENGTH: usize = 80;
 
-pub(in crate::lifecycle) fn warnings(unapplied: &Unapplied, urn: &Urn) -> Vec<String> {
+pub(in crate::operations) fn warnings(unapplied: &Unapplied, urn: &Urn) -> Vec<String> {
     let mut warnings = Vec::new();
     if !unapplied.ineffective.is_empty() {
         warnings.push(format!(
@@ -44,7 +44,7 @@ pub(in crate::lifecycle) fn warnings(unapplied: &Unapplied, urn: &Urn) -> Vec<St
 
 /// The warning for properties that AWS returns in the same form after an update as after an earlier write. That form is
 /// then taken to be AWS's normalization of the input.
-pub(in crate::lifecycle) fn own_form(names: &[String]) -> Option<String> {
+pub(in crate::operations) fn own_form(names: &[String]) -> Option<String> {
     (!names.is_empty()).then(|| {
         format!(
             "AWS again returns a value for {} that differs from the program's, although the update succeeded.\n  \

@@ -11,15 +11,15 @@ use value::Map;
 
 use crate::change::plan::Plan;
 use crate::change::removals::{self, Remedy, Removal};
-use crate::lifecycle::sides::Sides;
 use crate::model::containers::Container;
 use crate::model::marks::Mark;
 use crate::model::substitutions;
 use crate::model::updates::{self, NOT_RESENT, Row, Target};
 use crate::model::writes::{self, UnseenInput};
+use crate::operations::sides::Sides;
 
 /// The warnings for inputs that a create or an update introduces.
-pub(in crate::lifecycle) fn warnings(resource: Resource, olds: Option<&Map>, news: &Map) -> Vec<String> {
+pub(in crate::operations) fn warnings(resource: Resource, olds: Option<&Map>, news: &Map) -> Vec<String> {
     let mut warnings = messages(resource, news);
     if let Some(olds) = olds.filter(|_| !warnings.is_empty()) {
         let old_warnings = messages(resource, olds);
@@ -29,7 +29,7 @@ pub(in crate::lifecycle) fn warnings(resource: Resource, olds: Option<&Map>, new
 }
 
 /// The warnings of an update, including those for changes that it records but cannot apply.
-pub(in crate::lifecycle) fn of_update(resource: Resource, sides: &Sides<'_>) -> Vec<String> {
+pub(in crate::operations) fn of_update(resource: Resource, sides: &Sides<'_>) -> Vec<String> {
     let (olds, news) = (sides.state.inputs(), &*sides.news);
     let mut warnings = warnings(resource, olds, news);
     let Some(olds) = olds else { return warnings };
@@ -58,7 +58,7 @@ pub(in crate::lifecycle) fn of_update(resource: Resource, sides: &Sides<'_>) -> 
 /// The warnings about unchanged inputs that an update must send again, although that disturbs the resource.
 ///
 /// They are no lines of the plan, where they could trigger `replaceOnChanges`.
-pub(in crate::lifecycle) fn resent(resource: Resource, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
+pub(in crate::operations) fn resent(resource: Resource, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
     let property = |path: &String| path.split(['.', '[']).next().map(str::to_owned);
     let edited = BTreeSet::from_iter(plan.detailed.keys().filter_map(property));
     if edited.iter().all(|name| plan.tags.as_ref() == Some(name)) {
@@ -96,7 +96,7 @@ fn of_removal(removal: &Removal) -> Option<String> {
 }
 
 /// The messages for inputs that should affect a delete but cannot.
-pub(in crate::lifecycle) fn of_delete(resource: Resource, inputs: &Map) -> Vec<String> {
+pub(in crate::operations) fn of_delete(resource: Resource, inputs: &Map) -> Vec<String> {
     let describe = |UnseenInput { property, advice, .. }| {
         format!(
             "{property} has no effect, because Cloud Control ignores it when it deletes the resource.\n  \

@@ -13,13 +13,13 @@ use crate::state::origins::Origins;
 
 impl StoredState {
     /// `inputs` are those of the converted program, which has AWS's values, so any remaining difference is AWS's form.
-    pub(crate) fn adopted(resource_type: ResourceType, inputs: Map, live: Map) -> Self {
+    pub fn adopted(resource_type: ResourceType, inputs: Map, live: Map) -> Self {
         let state = Self::created(resource_type, &inputs, live);
         Self { origin: Origin::ClaimedImport, unwritten: Origins::Foreign, ..state }
     }
 
     /// What a refresh would store if nothing were known about AWS's form of `declared`.
-    pub(crate) fn actual_inputs(resource_type: ResourceType, declared: &Map, live: &Map) -> Map {
+    pub fn actual_inputs(resource_type: ResourceType, declared: &Map, live: &Map) -> Map {
         let mut live = live.clone();
         for (name, input) in declared.iter().filter(|(name, _)| writes::is_extended(resource_type.cfn_type(), name)) {
             if let Some(actual) = live.get_mut(name) {

@@ -15,31 +15,31 @@ use crate::state_keys::{
 };
 
 /// How long a replaced state is kept. No call reports its deletion to the state that replaced it.
-pub(crate) const RETENTION: Duration = Duration::from_hours(30 * 24);
-pub(crate) const MAX_PREVIOUS: usize = 3;
+pub const RETENTION: Duration = Duration::from_hours(30 * 24);
+pub const MAX_PREVIOUS: usize = 3;
 /// A value of [`UNCLAIMED`] in the engine's inputs.
 const WITHOUT_SECRETS: &str = "withoutSecrets";
 
 /// It has no `Debug`, because earlier states contain secrets.
 #[derive(Clone, Default)]
-pub(crate) struct Annotations {
-    pub(crate) region: Option<String>,
-    pub(crate) account: Option<String>,
+pub struct Annotations {
+    pub region: Option<String>,
+    pub account: Option<String>,
     /// A digest of the names of the project and the stack that own the resource.
-    pub(crate) stack: Option<String>,
+    pub stack: Option<String>,
     /// The latest first.
-    pub(crate) previous: Vec<Predecessor>,
+    pub previous: Vec<Predecessor>,
     /// The digests of inputs that `allowDataLossOnce` had when the stack got this resource, so that they do not cover it.
-    pub(crate) spent: Vec<String>,
+    pub spent: Vec<String>,
     /// Set until a program has repeated the inputs.
-    pub(crate) takeover: Option<Takeover>,
+    pub takeover: Option<Takeover>,
     /// True, possibly as a secret.
-    pub(crate) force_destroy: Option<Value>,
+    pub force_destroy: Option<Value>,
 }
 
 /// How an existing resource came into the stack.
 #[derive(Clone)]
-pub(crate) enum Takeover {
+pub enum Takeover {
     Import,
     /// The converter supplied the state, without these paths.
     Converted(AssumedPaths),
@@ -47,22 +47,22 @@ pub(crate) enum Takeover {
 
 /// A resource that was replaced by creating first, and that exists until a run ends successfully.
 #[derive(Clone)]
-pub(crate) struct Predecessor {
-    pub(crate) id: String,
-    pub(crate) region: String,
+pub struct Predecessor {
+    pub id: String,
+    pub region: String,
     /// Its outputs, without annotations.
-    pub(crate) state: Map,
+    pub state: Map,
     /// Its unique id or creation time from the service's own API.
-    pub(crate) stamp: Option<String>,
+    pub stamp: Option<String>,
     /// The time of the replacement, since the Unix epoch.
-    pub(crate) replaced_at: Duration,
+    pub replaced_at: Duration,
     /// Whether the inputs of its replacement fit it too, so that they are no sign of a revert.
-    pub(crate) is_superseded: bool,
+    pub is_superseded: bool,
 }
 
 impl Annotations {
     /// Removes the annotations from stored outputs. Malformed ones count as absent.
-    pub(crate) fn take(outputs: &mut Map, now: Duration) -> Self {
+    pub fn take(outputs: &mut Map, now: Duration) -> Self {
         let previous = outputs.remove(PREVIOUS);
         let previous = items(previous.as_ref());
         let is_recent = |predecessor: &Predecessor| now.saturating_sub(predecessor.replaced_at) < RETENTION;
@@ -81,7 +81,7 @@ impl Annotations {
         }
     }
 
-    pub(crate) fn put(self, outputs: &mut Map, is_region_secret: bool) {
+    pub fn put(self, outputs: &mut Map, is_region_secret: bool) {
         let hide = |value: Value| if is_region_secret { Value::secret(value) } else { value };
         outputs.extend(self.region.map(|region| (REGION.to_owned(), hide(region.into()))));
         outputs.extend(self.account.map(|account| (ACCOUNT.to_owned(), account.into())));
@@ -131,12 +131,12 @@ impl Predecessor {
 }
 
 /// Whether the checkpoint in `outputs` is incomplete without the engine's inputs.
-pub(crate) fn has_assumed_paths(outputs: &Map) -> bool {
+pub fn has_assumed_paths(outputs: &Map) -> bool {
     outputs.contains_key(ASSUMED)
 }
 
 /// Records when the stack took an identifier that another of its states may list.
-pub(crate) fn mark_claimed_at(outputs: &mut Map, now: Duration) {
+pub fn mark_claimed_at(outputs: &mut Map, now: Duration) {
     outputs.insert(CREATED.to_owned(), Value::Number((now.as_secs_f64() * 1000.0).round()));
 }
 
@@ -144,26 +144,26 @@ pub(crate) fn mark_claimed_at(outputs: &mut Map, now: Duration) {
 ///
 /// A program that repeats them causes no update, so the outputs cannot learn of it. But the engine then stores the
 /// program's inputs, which lack this mark.
-pub(crate) fn mark_import_inputs(inputs: &mut Map) {
+pub fn mark_import_inputs(inputs: &mut Map) {
     inputs.insert(UNCLAIMED.to_owned(), true.into());
 }
 
 /// Adds to the mark of [`mark_import_inputs`] that the inputs lack their secrets.
-pub(crate) fn mark_omitted_secrets(inputs: &mut Map) {
+pub fn mark_omitted_secrets(inputs: &mut Map) {
     inputs.insert(UNCLAIMED.to_owned(), WITHOUT_SECRETS.into());
 }
 
-pub(crate) fn has_omitted_secrets(inputs: &Map) -> bool {
+pub fn has_omitted_secrets(inputs: &Map) -> bool {
     inputs.get(UNCLAIMED).and_then(Value::as_str) == Some(WITHOUT_SECRETS)
 }
 
 /// Removes the mark of [`mark_import_inputs`], and returns whether it was there.
-pub(crate) fn unmark_import_inputs(inputs: &mut Map) -> bool {
+pub fn unmark_import_inputs(inputs: &mut Map) -> bool {
     inputs.remove(UNCLAIMED).is_some()
 }
 
 /// The outputs of an import once a program has repeated its inputs, so that a later omission is a removal.
-pub(crate) fn claimed_import(resource_type: ResourceType, outputs: &Map, program: &Map) -> Map {
+pub fn claimed_import(resource_type: ResourceType, outputs: &Map, program: &Map) -> Map {
     let mut state = StoredState::parse(resource_type, outputs, None).without_rejected_entries(program);
     // The engine also stores the inputs of a program that omits values, if the update that was to record that has failed.
     if state.clone().claimed_by(program).1.is_some_and(|adoption| adoption.gap != Gap::None) {

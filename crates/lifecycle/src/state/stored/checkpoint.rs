@@ -19,7 +19,7 @@ pub fn inputs(state: &Map) -> Option<&Map> {
 }
 
 /// Returns the checkpoint of stored outputs, or the properties themselves if they have none.
-pub(crate) fn inputs_or_all(properties: &Map) -> &Map {
+pub fn inputs_or_all(properties: &Map) -> &Map {
     inputs(properties).unwrap_or(properties)
 }
 
@@ -221,23 +221,6 @@ mod tests {
             let state = Map::from([(INPUTS.to_owned(), form)]);
             assert_eq!(inputs(&state).is_some(), found);
         }
-    }
-
-    #[test]
-    fn nested_secrets_from_the_wire_are_collapsed() {
-        use protocol::codec::{DecodeOptions, EncodeOptions, decode_value, encode_value};
-        // Built from wire objects, because the codec never writes nested wrappers.
-        let layer = |value: Value| {
-            Value::object([
-                ("4dabf18193072939515e22adb298388d", "1b47061264138c4ac30d75fd1eb44270".into()),
-                ("value", value),
-            ])
-        };
-        let deep = (0..400).fold(Value::object([("TOKEN", "t".into())]), |value, _| layer(value));
-        let bytes = encode_value(&deep, EncodeOptions::KEEP);
-        let mut state = decode_value(&bytes, DecodeOptions::KEEP).expect("fewer layers than the codec refuses");
-        collapse_secrets(&mut state);
-        assert_eq!(state, Value::secret(Value::object([("TOKEN", "t".into())])));
     }
 
     #[test]

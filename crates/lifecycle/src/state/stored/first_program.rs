@@ -12,11 +12,11 @@ use crate::state::secrets::secret_if;
 
 /// The paths of the inputs that the checkpoint lacks.
 #[derive(Clone, Default)]
-pub(crate) struct AssumedPaths(Vec<PropertyPath>);
+pub struct AssumedPaths(Vec<PropertyPath>);
 
 impl AssumedPaths {
     /// Removes the unknown values from `inputs`. A list with an unknown element goes whole, so that no index shifts.
-    pub(crate) fn take(inputs: &mut Map) -> Self {
+    pub fn take(inputs: &mut Map) -> Self {
         let mut assumed = Self::default();
         assumed.take_members(inputs, &PropertyPath::new());
         assumed
@@ -44,22 +44,22 @@ impl AssumedPaths {
         true
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Reads a stored list. A malformed path counts as absent, which hides nothing.
-    pub(crate) fn parse(stored: &Value) -> Self {
+    pub fn parse(stored: &Value) -> Self {
         let paths = stored.unsecret().as_array().unwrap_or_default().iter().filter_map(Value::as_str);
         Self(paths.filter_map(|path| PropertyPath::parse(path).ok()).collect())
     }
 
-    pub(crate) fn serialize(&self) -> Value {
+    pub fn serialize(&self) -> Value {
         self.0.iter().map(|path| Value::from(path.to_string())).collect()
     }
 
     /// Copies the missing values from `program` to the checkpoint in `outputs`, and the program's spelling of the others.
-    pub(crate) fn fill(&self, outputs: &mut Map, program: &Map) {
+    pub fn fill(&self, outputs: &mut Map, program: &Map) {
         let Some(recorded) = checkpoint::inputs(outputs) else { return };
         let (mut recorded, program) = (Value::from(recorded.clone()), Value::from(program.clone()));
         respell(&mut recorded, &program);
@@ -76,7 +76,7 @@ impl AssumedPaths {
 }
 
 /// Removes the secrets from the inputs that the converter supplies, because `pulumi import` prints those.
-pub(crate) fn omit_secrets(inputs: &mut Map, is_kept: impl Fn(&str) -> bool) -> AssumedPaths {
+pub fn omit_secrets(inputs: &mut Map, is_kept: impl Fn(&str) -> bool) -> AssumedPaths {
     fn forget(value: &mut Value) {
         if value.is_secret() {
             *value = value::Unknown::String.into();
@@ -88,7 +88,7 @@ pub(crate) fn omit_secrets(inputs: &mut Map, is_kept: impl Fn(&str) -> bool) -> 
 }
 
 /// Undoes [`omit_secrets`] with the checkpoint in `outputs`.
-pub(crate) fn restore_secrets(inputs: &mut Map, outputs: &Map) {
+pub fn restore_secrets(inputs: &mut Map, outputs: &Map) {
     let Some(recorded) = checkpoint::inputs(outputs) else { return };
     let omitted = omit_secrets(&mut recorded.clone(), |_| false);
     let (recorded, mut restored) = (Value::from(recorded.clone()), Value::from(std::mem::take(inputs)));

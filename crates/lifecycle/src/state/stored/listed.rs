@@ -21,32 +21,32 @@ use crate::state::shared_lists::Ownership;
 use crate::state_keys::{LISTED, SHARED, UNCLAIMED};
 
 /// A stored item that the program lacks.
-pub(crate) struct Item<'a> {
-    pub(crate) list: &'static SharedList,
+pub struct Item<'a> {
+    pub list: &'static SharedList,
     /// It is secret if its list is.
-    pub(crate) entry: &'a Value,
-    pub(crate) index: usize,
-    pub(crate) list_length: usize,
+    pub entry: &'a Value,
+    pub index: usize,
+    pub list_length: usize,
 }
 
 /// The stored lists of one resource, with the properties at the top level.
-pub(crate) struct Lists<'a> {
-    pub(crate) cfn_type: &'a str,
-    pub(crate) outputs: &'a mut Map,
+pub struct Lists<'a> {
+    pub cfn_type: &'a str,
+    pub outputs: &'a mut Map,
 }
 
 /// Marks the checked inputs of an existing resource.
-pub(crate) fn mark(cfn_type: &str, inputs: &mut Map) {
+pub fn mark(cfn_type: &str, inputs: &mut Map) {
     let count = count(cfn_type, inputs);
     inputs.extend((count > 0).then(|| (format!("{LISTED}{count}"), Value::Null)));
 }
 
-pub(crate) fn is_marked(inputs: &Map) -> bool {
+pub fn is_marked(inputs: &Map) -> bool {
     inputs.keys().any(|key| key.starts_with(LISTED))
 }
 
 /// Removes that mark, and returns its number.
-pub(crate) fn unmark(inputs: &mut Map) -> Option<usize> {
+pub fn unmark(inputs: &mut Map) -> Option<usize> {
     let key = inputs.keys().find(|key| key.starts_with(LISTED))?.clone();
     inputs.remove(&key);
     key.strip_prefix(LISTED)?.parse().ok()
@@ -57,7 +57,7 @@ fn count(cfn_type: &str, inputs: &Map) -> usize {
 }
 
 /// The lists that have stored items of unknown origin. Those of an import [stay anyway](crate::state::adoption).
-pub(crate) fn unverified(cfn_type: &str, outputs: &Map) -> Vec<&'static SharedList> {
+pub fn unverified(cfn_type: &str, outputs: &Map) -> Vec<&'static SharedList> {
     let Some(inputs) = checkpoint::inputs(outputs).filter(|_| !outputs.contains_key(UNCLAIMED)) else {
         return Vec::new();
     };
@@ -76,7 +76,7 @@ fn ownership(outputs: &Map) -> Ownership {
 
 impl Lists<'_> {
     /// Verifies the lists whose items the engine's inputs all have, if those have the mark `listed`.
-    pub(crate) fn verify_by(&mut self, engine_inputs: &Map, listed: usize) {
+    pub fn verify_by(&mut self, engine_inputs: &Map, listed: usize) {
         let lists = unverified(self.cfn_type, self.outputs);
         let stored = checkpoint::inputs_or_all(self.outputs);
         if lists.is_empty() || count(self.cfn_type, engine_inputs) != listed {
@@ -96,7 +96,7 @@ impl Lists<'_> {
 
     /// Asks `stays` about each unverified item that `news` lacks, and takes those that stay out of the checkpoint. A list
     /// whose items all have an answer is verified. Returns whether an update must store the result.
-    pub(crate) fn settle(
+    pub fn settle(
         &mut self,
         news: &Map,
         ignore_changes: &IgnoreChanges,

@@ -6,16 +6,16 @@ use super::SENT;
 use crate::state_keys::{INPUTS, PENDING, PREVIOUS};
 
 /// The checkpoint, in its secret wrapper, or null.
-pub(crate) fn inputs(state: &Json) -> &Json {
+pub fn inputs(state: &Json) -> &Json {
     &state[INPUTS]
 }
 
 /// The outline of a failed or unfinished update, or null.
-pub(crate) fn sent(state: &Json) -> &Json {
+pub fn sent(state: &Json) -> &Json {
     &state[PENDING][SENT]
 }
 
 /// The replaced states, each under `state`, in their secret wrapper, or null.
-pub(crate) fn predecessors(state: &Json) -> &Json {
+pub fn predecessors(state: &Json) -> &Json {
     &state[PREVIOUS]
 }

@@ -6,22 +6,22 @@
 
 mod adopted;
 mod ambiguous;
-pub(crate) mod annotations;
+pub mod annotations;
 mod assumed;
-pub(crate) mod authorship;
+pub mod authorship;
 pub mod checkpoint;
 mod evidence;
 mod extended;
-pub(crate) mod first_program;
-pub(crate) mod listed;
-pub(crate) mod logged;
+pub mod first_program;
+pub mod listed;
+pub mod logged;
 mod marks;
 mod originals;
 mod suppressed_edits;
 #[cfg(test)]
 mod tests;
 mod transitions;
-pub(crate) mod unaccepted;
+pub mod unaccepted;
 mod unsent;
 
 use std::collections::BTreeSet;
@@ -41,10 +41,10 @@ use crate::state_keys::{
     PENDING, SHARED, UNCLAIMED, UNSENT, WRITTEN,
 };
 
-pub(crate) use ambiguous::{Ambiguous, Earlier};
-pub(crate) use assumed::TakenOver;
-pub(crate) use evidence::Evidence;
-pub(crate) use transitions::Write;
+pub use ambiguous::{Ambiguous, Earlier};
+pub use assumed::TakenOver;
+pub use evidence::Evidence;
+pub use transitions::Write;
 
 /// The fields of [`PENDING`].
 const CREATE: &str = "create";
@@ -59,7 +59,7 @@ const IRREPARABLE: &str = "irreparable";
 
 /// The state of a resource between runs. It has no `Debug`, because reads contain unmarked secrets.
 #[derive(Clone)]
-pub(crate) struct StoredState {
+pub struct StoredState {
     resource_type: ResourceType,
     /// The latest read, without reserved keys.
     outputs: Map,
@@ -125,7 +125,7 @@ struct Pending {
 
 /// The progress of the resource's create.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) enum Creation {
+pub enum Creation {
     #[default]
     Complete,
     /// AWS accepted the request, and its outcome is unknown.
@@ -139,7 +139,7 @@ pub(crate) enum Creation {
 impl StoredState {
     /// Reads the outputs and inputs that the engine sends. A malformed `__pending` counts as an unfinished write, and
     /// any other malformed reserved key as absent or empty.
-    pub(crate) fn parse(resource_type: ResourceType, stored: &Map, engine_inputs: Option<&Map>) -> Self {
+    pub fn parse(resource_type: ResourceType, stored: &Map, engine_inputs: Option<&Map>) -> Self {
         let object = Object::of(resource_type);
         let engine_inputs = engine_inputs.map(|inputs| checkpoint::canonical_inputs(inputs, object));
         let stored = checkpoint::canonical(stored, object);
@@ -195,7 +195,7 @@ impl StoredState {
     }
 
     /// Returns the outputs for the engine to store. Optional reserved keys are omitted if they have their default.
-    pub(crate) fn serialize(self) -> Map {
+    pub fn serialize(self) -> Map {
         let Self {
             resource_type,
             mut outputs,
@@ -262,41 +262,41 @@ impl StoredState {
     }
 
     /// Whether `stored` is settled with exactly these inputs. Most resources are, and this avoids parsing them.
-    pub(crate) fn is_current(stored: &Map, news: &Map) -> bool {
+    pub fn is_current(stored: &Map, news: &Map) -> bool {
         checkpoint::inputs(stored) == Some(news)
             && [PENDING, UNSENT, ORIGINALS].iter().all(|key| !stored.contains_key(*key))
     }
 
     /// The time of a create that may have overwritten another state's resource, without parsing the rest.
-    pub(crate) fn creation_time(stored: &Map) -> Option<f64> {
+    pub fn creation_time(stored: &Map) -> Option<f64> {
         stored.get(CREATED)?.unsecret().as_number()
     }
 
     /// Whether the create never finished, so that the engine has given the resource to no dependent. Unlike
     /// [`Self::parse`], this does not count a malformed `__pending`, because the result waives the data guard.
-    pub(crate) fn has_unfinished_create(stored: &Map) -> bool {
+    pub fn has_unfinished_create(stored: &Map) -> bool {
         let create = stored.get(PENDING).and_then(|pending| pending.unsecret().get(CREATE)?.as_str());
         matches!(create, Some("open" | "unread" | "failed" | IRREPARABLE))
     }
 
     /// Whether the only unfinished write is an update, without parsing the rest.
-    pub(crate) fn has_only_pending_update(stored: &Map) -> bool {
+    pub fn has_only_pending_update(stored: &Map) -> bool {
         stored.get(PENDING).is_some_and(|pending| Pending::parse(pending.unsecret()).creation == Creation::Complete)
     }
 
     /// The top-level inputs that a failed or unfinished update sent, as placeholders, without parsing the rest.
-    pub(crate) fn sent_properties(stored: &Map) -> Map {
+    pub fn sent_properties(stored: &Map) -> Map {
         let sent = stored.get(PENDING).and_then(|pending| Pending::parse(pending.unsecret()).sent);
         into_map(sent.map(Outline::serialize)).unwrap_or_default()
     }
 
     /// Records in `stored` that write-only values may be set in AWS although its inputs lack them.
-    pub(crate) fn mark_imported(stored: &mut Map) {
+    pub fn mark_imported(stored: &mut Map) {
         stored.insert(IMPORTED.to_owned(), true.into());
     }
 
     /// Adopts secret marks that the engine has but an older checkpoint lacks.
-    pub(crate) fn mark_secrets(&mut self, engine_inputs: &Map) {
+    pub fn mark_secrets(&mut self, engine_inputs: &Map) {
         let object = self.object();
         if let Some(inputs) = &mut self.inputs {
             secrets::mark(&checkpoint::canonical_inputs(engine_inputs, object), inputs, object);
@@ -304,32 +304,32 @@ impl StoredState {
         }
     }
 
-    pub(crate) fn outputs(&self) -> &Map {
+    pub fn outputs(&self) -> &Map {
         &self.outputs
     }
 
-    pub(crate) fn inputs(&self) -> Option<&Map> {
+    pub fn inputs(&self) -> Option<&Map> {
         self.inputs.as_ref()
     }
 
     /// The origins of the values in a new read that `inputs` lacks.
-    pub(crate) fn origins(&self, live: &Map, inputs: &Map) -> Origins {
+    pub fn origins(&self, live: &Map, inputs: &Map) -> Origins {
         match &self.unwritten {
             Origins::Foreign => Origins::Foreign,
             known => known.follow(self.object(), (&self.outputs, live), inputs, Cause::Unknown),
         }
     }
 
-    pub(crate) fn default_tags(&self) -> Option<&BTreeSet<String>> {
+    pub fn default_tags(&self) -> Option<&BTreeSet<String>> {
         self.default_tags.as_ref()
     }
 
-    pub(crate) fn ownership(&self) -> &Ownership {
+    pub fn ownership(&self) -> &Ownership {
         &self.ownership
     }
 
     /// The foreign entries of one kind in the shared lists. `earlier` is the read before the outputs.
-    pub(crate) fn foreign_entries(&self, earlier: &Map, kind: Foreign) -> Vec<Finding> {
+    pub fn foreign_entries(&self, earlier: &Map, kind: Foreign) -> Vec<Finding> {
         let none = Map::new();
         self.ownership.foreign(
             self.resource_type,
@@ -340,70 +340,70 @@ impl StoredState {
     }
 
     /// A copy of the outputs, if the type has a shared list.
-    pub(crate) fn shared_outputs(&self) -> Map {
+    pub fn shared_outputs(&self) -> Map {
         shared_lists::of(self.resource_type.cfn_type()).next().map(|_| self.outputs.clone()).unwrap_or_default()
     }
 
     /// Whether a refresh by the Go provider or an earlier release may have changed an immutable input.
-    pub(crate) fn may_hold_immutable_drift(&self) -> bool {
+    pub fn may_hold_immutable_drift(&self) -> bool {
         !self.is_written && self.origin != Origin::Import
     }
 
     /// The entries of shared lists that an import recorded and that the first program omits.
-    pub(crate) fn omitted_entries(&self, news: &Map) -> Vec<Finding> {
+    pub fn omitted_entries(&self, news: &Map) -> Vec<Finding> {
         let imported = self.inputs.as_ref().filter(|_| self.origin == Origin::Import);
         imported.map(|imported| self.ownership.omitted(self.resource_type, imported, news)).unwrap_or_default()
     }
 
     /// Whether a write-only value may be set in AWS although the inputs lack it.
-    pub(crate) fn is_imported(&self) -> bool {
+    pub fn is_imported(&self) -> bool {
         self.origin != Origin::Program
     }
 
-    pub(crate) fn creation(&self) -> Creation {
+    pub fn creation(&self) -> Creation {
         self.pending.creation
     }
 
     /// Whether the identifier itself does not prove that this stack created the resource.
-    pub(crate) fn is_identifier_chosen(&self) -> bool {
+    pub fn is_identifier_chosen(&self) -> bool {
         self.created_at.is_some() && !self.pending.is_generated
     }
 
-    pub(crate) fn open_request(&self) -> Option<&str> {
+    pub fn open_request(&self) -> Option<&str> {
         self.pending.request.as_deref()
     }
 
     /// Whether a write of ours may have taken effect after the stored read.
-    pub(crate) fn has_unread_write(&self) -> bool {
+    pub fn has_unread_write(&self) -> bool {
         self.creation() != Creation::Complete || self.pending.request.is_some() || self.pending.is_running
     }
 
     /// Whether no refresh has changed an immutable input, and no import has supplied one.
-    pub(crate) fn has_written_inputs(&self) -> bool {
+    pub fn has_written_inputs(&self) -> bool {
         self.is_written && !self.is_imported()
     }
 
     /// Whether the stored inputs may be unapplied, so that only an update that compares them all settles the resource.
-    pub(crate) fn is_unsettled(&self) -> bool {
+    pub fn is_unsettled(&self) -> bool {
         self.unsent.is_some() || self.has_pending_write()
     }
 
     /// Whether AWS reported the create as successful, but neither the read after it nor a refresh found the resource.
-    pub(crate) fn is_missing(&self) -> bool {
+    pub fn is_missing(&self) -> bool {
         self.pending.is_missing
     }
 
     /// Whether the handler has failed the create of a type that stays broken afterward.
-    pub(crate) fn is_irreparable(&self) -> bool {
+    pub fn is_irreparable(&self) -> bool {
         self.pending.is_irreparable
     }
 
     /// Whether the next update must send the write-only values even if nothing else differs.
-    pub(crate) fn has_unsent_values(&self) -> bool {
+    pub fn has_unsent_values(&self) -> bool {
         self.unsent.is_some() || matches!(self.creation(), Creation::Open | Creation::Failed)
     }
 
-    pub(crate) fn object(&self) -> Object {
+    pub fn object(&self) -> Object {
         Object::of(self.resource_type)
     }
 }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle::model::requests::Failure;
 use metadata::view::{Properties, Resource, Type};
-use provider::lifecycle::Failure;
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 

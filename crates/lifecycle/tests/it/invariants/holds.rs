@@ -6,10 +6,10 @@
 //! - The order of an unordered list never matters.
 //! - No secret appears in plaintext.
 
+use lifecycle::model::convert::{from_cfn, to_cfn};
+use lifecycle::model::place::Object;
+use lifecycle::model::requests::Failure;
 use metadata::view::{Operation, Resource};
-use provider::lifecycle::Failure;
-use provider::model::convert::{from_cfn, to_cfn};
-use provider::model::place::Object;
 use serde_json::Value as Json;
 use value::Map;
 

@@ -3,17 +3,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use metadata::model::Type::{Any, Boolean, String as Text};
-use metadata::model::{Tags, TagsStyle, Type};
+use lifecycle::model::requests::{CheckRequest, CheckResult, Code, Failure, Settings};
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::model::tags::TagRules;
+use metadata::model::Type::{self, Any, Boolean, String as Text};
+use metadata::model::{Tags, TagsStyle};
 use metadata::view::Resource;
-use provider::lifecycle::{CheckRequest, CheckResult, Code, Failure, Settings};
-use provider::model::resource_type::ResourceType;
-use provider::model::tags::TagRules;
 use value::{Map, Unknown, Urn, Value};
 
 use crate::invariants::driver::same;
 use crate::invariants::models::{list, map, object, prop, resource};
-use crate::support::lifecycle::check;
+use crate::support::calls::check;
 use crate::support::rng::Random;
 
 /// Samples per style.

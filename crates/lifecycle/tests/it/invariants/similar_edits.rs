@@ -5,9 +5,9 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle::model::marks::Mark;
+use lifecycle::model::place::{Object, Place, Shape};
 use metadata::view::{Property, Resource, Type};
-use provider::model::marks::Mark;
-use provider::model::place::{Object, Place, Shape};
 use value::{Map, PropertyPath, Value};
 
 use super::holds::{self, Exit};

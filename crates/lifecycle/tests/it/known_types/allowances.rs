@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle::model::place::Object;
+use lifecycle::state::checkpoint::canonical_inputs;
 use metadata::view::Resource;
-use provider::model::place::Object;
-use provider::state::checkpoint::canonical_inputs;
 use serde_json::{Value as Json, json};
 
 use super::{json_of, outputs};
 use crate::support::deployment::{Deployment, History, with};
 
-const PAGE: &str = include_str!("../../../../docs/dev/comparison.md");
+const PAGE: &str = include_str!("../../../../../docs/dev/comparison.md");
 const PAIRS: &str = include_str!("allowances.md");
 const ALWAYS: &str = "to A, to B, by hand";
 

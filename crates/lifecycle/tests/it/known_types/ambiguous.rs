@@ -3,7 +3,6 @@
 use serde_json::{Value as Json, json};
 
 use super::allowances::Input;
-use super::served::Served;
 use crate::support::deployment::{Deployment, History, with};
 use crate::support::fake_cloud::Outcome;
 use crate::support::values::props;
@@ -133,23 +132,6 @@ async fn after_a_failed_write_only_a_new_edit_replaces() {
 
     task.engine_inputs = Some(props(program.clone()));
     assert_only_warns(&task, &program);
-}
-
-#[tokio::test]
-async fn later_runs_of_an_import_remember_its_first_program() {
-    let pair = service();
-    let mut state = pair.import().await.state.clone();
-    state.insert("__marked".to_owned(), true.into());
-
-    // The first run sent no update, so only the engine has its inputs, until a refresh overwrites them.
-    for (first, plan) in [(pair.written, &[][..]), (pair.read, &["Update taskDefinition"])] {
-        let mut served = Served::with(pair.input.token(), "a|a", json!({})).await;
-        served.load(pair.input.token(), &state, &props(pair.input.program(first)));
-        assert_eq!(served.plan(&pair.program()).await, plan);
-
-        served.read(&pair.input.model(pair.read)).await;
-        assert_eq!(served.plan(&pair.program()).await, plan);
-    }
 }
 
 #[tokio::test]

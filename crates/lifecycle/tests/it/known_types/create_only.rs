@@ -1,6 +1,6 @@
 //! Updates whose caller disregards a replacement that Diff has planned.
 
-use provider::lifecycle::{Code, Failure};
+use lifecycle::model::requests::{Code, Failure};
 use serde_json::json;
 
 use super::{json_of, outputs, resource};

@@ -1,6 +1,6 @@
 //! Write-only secrets that a read returns under another name.
 
-use provider::change::predict;
+use lifecycle::change::predict;
 use serde_json::{Value as Json, json};
 use value::Map;
 

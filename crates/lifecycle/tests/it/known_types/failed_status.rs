@@ -1,6 +1,6 @@
 //! The update after a failed create, and the status that AWS gives the resource. The tests with the engine cover every type.
 
-use provider::lifecycle::Failure;
+use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 use value::Map;
 

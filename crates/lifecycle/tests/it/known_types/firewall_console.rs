@@ -1,8 +1,8 @@
 //! Changes that someone makes to a firewall in the console, and the same kinds of change in other types.
 
-use provider::lifecycle::Failure;
-use provider::model::convert::to_cfn;
-use provider::model::place::Object;
+use lifecycle::model::convert::to_cfn;
+use lifecycle::model::place::Object;
+use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::resource;
@@ -137,7 +137,7 @@ async fn write_only_secret_or_one_at_the_top_level_leaves_its_neighbors_plain() 
 
         // Without the write-only values that the state carries over.
         let mut live = props(read);
-        provider::state::secrets::mark(&props(program), &mut live, Object::of(resource(token)));
+        lifecycle::state::secrets::mark(&props(program), &mut live, Object::of(resource(token)));
         assert!(!live.values().any(value::Value::contains_secret), "{live:?}");
     }
 }

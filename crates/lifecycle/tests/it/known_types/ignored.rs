@@ -1,13 +1,13 @@
 //! Updates under `ignoreChanges`. The provider applies the engine's rule again, so the tests pass the program as written.
 
-use provider::lifecycle::{DiffRequest, Failure};
-use provider::state::checkpoint;
+use lifecycle::model::requests::{DiffRequest, Failure};
+use lifecycle::state::checkpoint;
 use serde_json::{Value as Json, json};
 
 use super::resource;
+use crate::support::calls::diff;
 use crate::support::deployment::{Deployment, History, NOTHING, with};
 use crate::support::fake_cloud::{Outcome, service_error};
-use crate::support::lifecycle::diff;
 use crate::support::values::{props, urn};
 
 type Entries<'a> = &'a [(&'a str, u32)];

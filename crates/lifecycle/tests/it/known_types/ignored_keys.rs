@@ -1,6 +1,6 @@
 //! Updates of a shared list while `ignoreChanges` names a part of an entry's key.
 
-use provider::lifecycle::Failure;
+use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::{json_of, outputs, resource};

@@ -1,6 +1,6 @@
 //! Create-only values that change in AWS.
 
-use provider::state::checkpoint;
+use lifecycle::state::checkpoint;
 use serde_json::{Value as Json, json};
 
 use crate::support::deployment::{Deployment, History, NOTHING, with};

@@ -1,11 +1,10 @@
 //! Values that do not come from the program: imported values and generated names.
 
-use provider::lifecycle::DiffResult;
+use lifecycle::model::requests::DiffResult;
 use serde_json::json;
 
 use crate::known_types::json_of;
 use crate::known_types::last_write::{attributes, fixture, live_attributes};
-use crate::known_types::served::Served;
 use crate::known_types::values::state;
 use crate::support::deployment::{Deployment, NOTHING};
 
@@ -111,40 +110,4 @@ async fn imported_elements_are_matched_through_property_transforms() {
     let stack = Deployment::imported("cognito:UserPool", &live).await;
     assert_eq!(stack.plan(&json!({ "schema": [{ "name": "team" }] })), NOTHING);
     assert_ne!(stack.plan(&json!({ "schema": [{ "name": "other" }] })), NOTHING);
-}
-
-#[tokio::test]
-async fn imported_dns_name_matches_the_program_in_any_case_and_without_its_dot() {
-    for (token, pointer, live) in [
-        (
-            "route53:RecordSet",
-            "/aliasTarget/dnsName",
-            json!({ "Name": "a.test", "Type": "A", "AliasTarget": { "DNSName": "web-1.elb.test.", "HostedZoneId": "Z" } }),
-        ),
-        (
-            "route53resolver:ResolverRule",
-            "/domainName",
-            json!({ "RuleType": "SYSTEM", "DomainName": "web-1.elb.test." }),
-        ),
-        (
-            "cloudfront:DistributionTenant",
-            "/domains/0",
-            json!({ "DistributionId": "d", "Name": "shop", "Domains": ["web-1.elb.test"] }),
-        ),
-    ] {
-        let id = if token == "route53:RecordSet" { "a.test|Z|A|" } else { "id-1" };
-        let mut served = Served::with(token, id, json!({})).await;
-        served.read(&live).await;
-
-        let mut program = served.inputs();
-        *program.pointer_mut(pointer).unwrap() = "Web-1.elb.test".into();
-        assert_eq!(served.plan(&program).await, NOTHING, "{token}");
-        *program.pointer_mut(pointer).unwrap() = "Web-2.elb.test".into();
-        assert_ne!(served.plan(&program).await, NOTHING, "{token}");
-    }
-
-    // This domain is not a DNS name.
-    let (program, live) = (json!({ "domainName": "shop" }), json!({ "DomainName": "shop" }));
-    let stack = Deployment::created("customerprofiles:Domain", &program, &live).await;
-    assert_eq!(stack.diff(&json!({ "domainName": "Shop" })).replaces, ["domainName"]);
 }

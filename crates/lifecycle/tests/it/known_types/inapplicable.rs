@@ -1,12 +1,12 @@
 //! Numbers that AWS returns as -1 where they have no meaning.
 
-use provider::lifecycle::CreateRequest;
+use lifecycle::model::requests::CreateRequest;
 use serde_json::{Value as Json, json};
 
 use super::resource;
+use crate::support::calls::create;
 use crate::support::deployment::{Deployment, History, NOTHING};
 use crate::support::fake_cloud::FakeCloud;
-use crate::support::lifecycle::create;
 use crate::support::values::{props, urn};
 
 const RULES: [&str; 2] = ["ec2:SecurityGroupEgress", "ec2:SecurityGroupIngress"];

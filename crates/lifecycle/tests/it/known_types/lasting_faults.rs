@@ -1,7 +1,7 @@
 //! Reads and updates of a resource whose last write is unfinished, while the cause of that lasts.
 
-use provider::aws::cloud_control::{CloudError, CloudErrorKind, CreateFailure};
-use provider::lifecycle::Failure;
+use lifecycle::cloud::{CloudError, CloudErrorKind, CreateFailure};
+use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 use value::Map;
 

@@ -1,6 +1,6 @@
 //! Values that a read returns as a placeholder.
 
-use provider::state::checkpoint;
+use lifecycle::state::checkpoint;
 use serde_json::{Value as Json, json};
 
 use crate::support::deployment::{Deployment, History, NOTHING, with};

@@ -1,6 +1,6 @@
 //! The three-way merge of an update, on real types, for state with and without known origins.
 
-use provider::lifecycle::Failure;
+use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 

@@ -1,9 +1,9 @@
 //! Diff behavior of popular resource types, using their real metadata.
 
+use lifecycle::model::convert::from_cfn;
+use lifecycle::model::requests::{ChangeKind, DiffRequest, DiffResult};
+use lifecycle::state::refresh::refresh;
 use metadata::view::Resource;
-use provider::lifecycle::{ChangeKind, DiffRequest, DiffResult};
-use provider::model::convert::from_cfn;
-use provider::state::refresh::refresh;
 use serde_json::{Value as Json, json};
 use value::Map;
 
@@ -34,7 +34,6 @@ mod merge;
 mod names;
 mod new_attributes;
 mod next_steps;
-mod nulls;
 mod ordered_lists;
 mod patch_size;
 mod plans;
@@ -50,13 +49,11 @@ mod retries;
 mod rotated_secrets;
 mod second_attempt;
 mod sequences;
-mod served;
 mod service_names;
 mod side_effects;
 mod substitutions;
 mod survivors;
 mod swapped;
-mod switching;
 mod tables;
 mod tags_only;
 mod transforms;
@@ -64,10 +61,10 @@ mod unchangeable;
 mod unconfirmed;
 mod unlisted;
 mod write_only;
-use crate::support::lifecycle::{diff, patch};
-use crate::support::values;
-
 use values::{props, state, urn};
+
+use crate::support::calls::{diff, patch};
+use crate::support::values;
 
 fn resource(token: &str) -> Resource {
     generated::resource(&format!("aws-native:{token}")).unwrap_or_else(|| panic!("unknown type {token}"))
@@ -311,7 +308,7 @@ fn stable_outputs_of_known_types_stay_known() {
         let mut olds = state(json!({ "arn": "known", fixed: "known" }), json!({}));
         olds.extend(other.map(|other| (other.to_owned(), "known".into())));
 
-        let outputs = provider::change::predict::update(resource(token), &olds, &props(own));
+        let outputs = lifecycle::change::predict::update(resource(token), &olds, &props(own));
         assert_eq!(outputs.get(fixed), Some(&"known".into()), "{token}");
         if let Some(other) = other {
             assert!(outputs[other].is_unknown(), "{token}.{other}");

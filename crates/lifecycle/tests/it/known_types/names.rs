@@ -1,15 +1,15 @@
 //! Generated names that AWS accepts.
 
+use lifecycle::inputs::autoname::looks_generated_by;
+use lifecycle::model::requests::{CheckRequest, Settings};
 use metadata::view::Resource;
-use provider::inputs::autoname::looks_generated_by;
-use provider::lifecycle::{CheckRequest, Settings};
 use serde_json::{Value as Json, json};
 use value::Value;
 
 use crate::known_types::resource;
 use crate::known_types::values::{props, urn, val};
+use crate::support::calls::check;
 use crate::support::deployment::{Deployment, NOTHING};
-use crate::support::lifecycle::check;
 
 fn name_with(resource: Resource, logical: &str, (olds, news): (Json, Json)) -> Option<Value> {
     let (olds, news) = (props(olds), props(news));

@@ -1,7 +1,7 @@
 //! The next step for messages whose code would suggest another one.
 
-use provider::lifecycle::advice;
-use provider::lifecycle::advice::collision::Facts;
+use lifecycle::operations::advice;
+use lifecycle::operations::advice::collision::Facts;
 use value::Map;
 
 use super::resource;

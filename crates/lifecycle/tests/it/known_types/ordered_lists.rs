@@ -17,7 +17,8 @@ impl List {
     }
 
     fn exceptions() -> Vec<Self> {
-        let table: Json = serde_saphyr::from_str(include_str!("../../../../cf-schemas/semantics/sets.yaml")).unwrap();
+        let table: Json =
+            serde_saphyr::from_str(include_str!("../../../../../cf-schemas/semantics/sets.yaml")).unwrap();
         let rows = table["exceptions"].as_array().unwrap().iter();
         rows.map(|row| Self::new(row["type"].as_str().unwrap(), row["path"].as_str().unwrap())).collect()
     }

@@ -1,11 +1,11 @@
 //! Regression tests for reported bugs in specific types: replacement order, warnings and create-only siblings.
 
+use lifecycle::cloud::{CloudError, CloudErrorKind};
+use lifecycle::model::requests::ChangeKind;
 use metadata::view::Resource;
-use provider::aws::cloud_control::{CloudError, CloudErrorKind};
-use provider::lifecycle::ChangeKind;
 use serde_json::{Value as Json, json};
 
-use super::{patched, planned, refreshed, resource};
+use super::{assert_drift, assert_equivalent, patched, planned, refreshed, resource};
 
 #[test]
 fn create_only_siblings_stay_out_of_patches() {
@@ -163,7 +163,20 @@ fn rejections_that_no_input_can_fix_suggest_a_replacement() {
         let error = CloudError::new(kind, format!("Model validation failed ({violation})"));
         let urn = crate::known_types::values::urn("thing");
         let message =
-            provider::lifecycle::advice::unsettled_update(resource("pipes:Pipe"), &Default::default(), &urn, &error);
+            lifecycle::operations::advice::unsettled_update(resource("pipes:Pipe"), &Default::default(), &urn, &error);
         assert_eq!(message.contains("--replace"), expected, "{message}");
     }
+}
+
+#[test]
+fn keys_that_the_go_provider_respelled_in_a_refresh_plan_nothing() {
+    let program = |name: &str| json!({ "keySchema": [{ "AttributeName": name, "KeyType": "HASH" }] });
+    let refreshed_by_go = json!({ "keySchema": [{ "attributeName": "id", "keyType": "HASH" }] });
+    let model = json!({ "KeySchema": [{ "AttributeName": "id", "KeyType": "HASH" }] });
+    assert_equivalent("dynamodb:Table", program("id"), model.clone());
+
+    let table = resource("dynamodb:Table");
+    assert!(!planned(table, &refreshed_by_go, &program("ID"), &model).detailed.is_empty());
+    assert_ne!(patched(table, &refreshed_by_go, &program("ID"), &model), json!([]));
+    assert_drift("dynamodb:Table", program("ID"), model);
 }

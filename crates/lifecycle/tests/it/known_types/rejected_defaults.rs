@@ -141,7 +141,7 @@ async fn only_a_delivery_to_a_bucket_keeps_its_s3_settings() {
         }
 
         let imported = Deployment::imported("logs:Delivery", &live).await;
-        let inputs = provider::state::checkpoint::inputs(&imported.state).unwrap();
+        let inputs = lifecycle::state::checkpoint::inputs(&imported.state).unwrap();
         assert_eq!(inputs.contains_key("s3SuffixPath"), stays, "{destination}");
         assert!(stays || !inputs.contains_key("s3EnableHiveCompatiblePath"), "{destination}");
     }

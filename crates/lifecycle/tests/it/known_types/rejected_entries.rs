@@ -2,7 +2,6 @@
 
 use serde_json::{Value as Json, json};
 
-use super::served::Served;
 use crate::support::deployment::{Deployment, History, NOTHING, with};
 
 const HISTORIES: [History; 3] = [History::Created, History::Switched, History::Imported];
@@ -90,44 +89,4 @@ async fn an_imported_option_that_is_on_is_compared_like_any_other() {
     assert_eq!(Deployment::imported(DOMAIN, &domain(10, Some("false"))).await.plan(&program), NOTHING);
     let plan = Deployment::imported(DOMAIN, &domain(10, Some("true"))).await.plan(&program);
     assert_eq!(plan, [format!("Delete advancedOptions.{OPTION}")]);
-}
-
-#[tokio::test]
-async fn the_inputs_of_an_import_can_be_edited() {
-    let attribute = |key: &str, value: &str| json!({"Key": key, "Value": value});
-    let timeout = |seconds| attribute("idle_timeout.timeout_seconds", seconds);
-    for (token, live, pointer, value, patch) in [
-        (
-            "elasticloadbalancingv2:LoadBalancer",
-            json!({"Name": "a", "LoadBalancerAttributes": [attribute("access_logs.s3.prefix", ""), timeout("60")]}),
-            "/loadBalancerAttributes/0/value",
-            json!("90"),
-            json!({"op": "replace", "path": "/LoadBalancerAttributes", "value": [timeout("90")]}),
-        ),
-        (
-            DOMAIN,
-            with(&domain(10, Some("false")), &json!({"DomainName": "a"})),
-            "/ebsOptions/volumeSize",
-            json!(20),
-            json!({"op": "remove", "path": format!("/AdvancedOptions/{OPTION}")}),
-        ),
-        (
-            DETECTOR,
-            json!({"Enable": true, "Features": features("DISABLED", Some("DISABLED"))}),
-            "/features/0/status",
-            json!("ENABLED"),
-            json!({"op": "replace", "path": "/Features", "value": features("ENABLED", None)}),
-        ),
-    ] {
-        let mut served = Served::with(token, "a", json!({})).await;
-        served.read(&live).await;
-        let mut program = served.inputs();
-        assert_eq!(served.plan(&program).await, NOTHING, "{token}");
-        served.read(&live).await;
-        assert_eq!(served.inputs(), program);
-
-        *program.pointer_mut(pointer).unwrap() = value;
-        assert_eq!(served.plan(&program).await.len(), 1, "{token}");
-        assert_eq!(served.update(&program, &live).await.as_array().unwrap().last(), Some(&patch));
-    }
 }

@@ -1,6 +1,6 @@
 //! Errors that quote a secret whose current value only AWS has.
 
-use provider::lifecycle::Failure;
+use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::values::props;

@@ -4,20 +4,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cfn::java_pattern::{self, Pattern};
+use lifecycle::inputs::autoname::looks_generated_by;
+use lifecycle::inputs::validate::Schema;
+use lifecycle::model::requests::{AutoNamingSettings, CheckRequest, CheckResult, Settings};
 use metadata::view::Resource;
-use provider::inputs::autoname::looks_generated_by;
-use provider::inputs::validate::Schema;
-use provider::lifecycle::{AutoNamingSettings, CheckRequest, CheckResult, Settings};
 use serde_json::{Value as Json, json};
 
 use crate::known_types::resource;
 use crate::known_types::values::{props, urn};
-use crate::support::lifecycle::{check_against, embedded_schema};
+use crate::support::calls::{check_against, embedded_schema};
 
-const TABLE: &str = include_str!("../../../../cf-schemas/semantics/service-names.tsv");
+const TABLE: &str = include_str!("../../../../../cf-schemas/semantics/service-names.tsv");
 const WRITTEN_RULES: [&str; 2] = [
-    include_str!("../../../../cf-schemas/semantics/names.yaml"),
-    include_str!("../../../../cf-schemas/semantics/name-limits.yaml"),
+    include_str!("../../../../../cf-schemas/semantics/names.yaml"),
+    include_str!("../../../../../cf-schemas/semantics/name-limits.yaml"),
 ];
 
 struct Limits {

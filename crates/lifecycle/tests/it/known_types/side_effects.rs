@@ -1,6 +1,6 @@
 //! Edits that single types would drop, and unchanged inputs that they must not get again.
 
-use provider::lifecycle::Failure;
+use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::resource;

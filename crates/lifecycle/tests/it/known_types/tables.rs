@@ -30,7 +30,7 @@ fn complaints(cfn_type: &Json, path: &str, value: Json) -> Vec<String> {
 #[test]
 fn every_value_passes_check() {
     assert_eq!(complaints(&json!("AWS::ApplicationInsights::Application"), "LogPatternSets", json!([])).len(), 1);
-    let updates = table(include_str!("../../../../cf-schemas/semantics/updates.yaml"));
+    let updates = table(include_str!("../../../../../cf-schemas/semantics/updates.yaml"));
     let mut values = Vec::new();
     for row in updates.as_object().unwrap().values().flat_map(items) {
         for path in items(&row["paths"]).iter().filter_map(Json::as_str) {
@@ -52,7 +52,7 @@ fn every_value_passes_check() {
             }
         }
     }
-    let lists = table(include_str!("../../../../cf-schemas/semantics/shared-lists.yaml"));
+    let lists = table(include_str!("../../../../../cf-schemas/semantics/shared-lists.yaml"));
     for row in items(&lists).iter().filter(|row| row["default"].is_array()) {
         values.push((&row["type"], row["path"].as_str().unwrap().to_owned(), row["default"].clone()));
     }

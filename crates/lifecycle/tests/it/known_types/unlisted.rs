@@ -1,6 +1,6 @@
 //! Tags and list entries that neither the old nor the new program has.
 
-use provider::lifecycle::Failure;
+use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 use value::Value;
 

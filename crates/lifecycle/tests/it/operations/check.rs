@@ -1,13 +1,13 @@
 //! Check: nulls, names and validation.
 
+use lifecycle::model::requests::{CheckRequest, CheckResult, Code, Failure, Settings};
 use metadata::model::Type::{self, Any, Boolean, Enum, Integer, Number, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{CheckRequest, CheckResult, Code, Failure, Settings};
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::{props, urn};
-use crate::support::lifecycle::check;
+use crate::operations::models::*;
+use crate::operations::values::{props, urn};
+use crate::support::calls::check;
 
 fn run(resource: Resource, olds: Json, news: Json) -> Result<CheckResult, Failure> {
     let request = CheckRequest {

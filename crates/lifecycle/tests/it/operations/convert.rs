@@ -1,13 +1,13 @@
 //! Conversion between SDK and CloudFormation values.
 
+use lifecycle::model::convert::{from_cfn, to_cfn};
+use lifecycle::model::place::Object;
 use metadata::model::Type::{self, Any, Integer, Number, String as Text};
 use metadata::view::Resource;
-use provider::model::convert::{from_cfn, to_cfn};
-use provider::model::place::Object;
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::props;
+use crate::operations::models::*;
+use crate::operations::values::props;
 
 #[track_caller]
 fn check(resource: Resource, sdk: Json, cfn: Json) {

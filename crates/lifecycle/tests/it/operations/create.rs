@@ -1,17 +1,18 @@
 //! Create, including partial failures.
 
-use metadata::model::Handler;
-use metadata::model::Type::{Integer, String as Text};
-use provider::aws::cloud_control::CreateFailure;
-use provider::lifecycle::{Code, CreateRequest, DeleteRequest, Failure, ReadRequest};
-use serde_json::{Value as Json, json};
 use std::time::Duration;
 
-use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, state, urn};
-use crate::support::lifecycle::{create, delete, read};
+use lifecycle::cloud::CreateFailure;
+use lifecycle::model::requests::{Code, CreateRequest, DeleteRequest, Failure, ReadRequest};
+use metadata::model::Handler;
+use metadata::model::Type::{Integer, String as Text};
+use serde_json::{Value as Json, json};
+
+use crate::operations::fake_cloud::{FakeCloud, service_error};
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::{props, state, urn};
+use crate::support::calls::{create, delete, read};
 
 fn request(inputs: Json) -> CreateRequest {
     CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, preview: false }

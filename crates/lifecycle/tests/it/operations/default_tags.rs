@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use metadata::model::Type::{Any, Boolean, String as Text};
-use metadata::model::{self, Tags, TagsStyle, Type};
+use lifecycle::model::requests::{CheckRequest, CheckResult, Code, Failure, Settings};
+use lifecycle::model::tags::defaults::replacement_warning;
+use metadata::model::Type::{self, Any, Boolean, String as Text};
+use metadata::model::{self, Tags, TagsStyle};
 use metadata::view::Resource;
-use provider::lifecycle::{CheckRequest, CheckResult, Code, Failure, Settings};
-use provider::model::tags::defaults::replacement_warning;
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::{props, urn};
-use crate::support::lifecycle::check;
+use crate::operations::models::*;
+use crate::operations::values::{props, urn};
+use crate::support::calls::check;
 
 /// Runs Check with default tags `{b: 2, a: 1}`, which are merged in key order.
 fn run(resource: Resource, news: Json) -> Result<CheckResult, Failure> {

@@ -1,14 +1,14 @@
 //! Paths and change kinds in the detailed diff.
 
+use lifecycle::model::requests::{ChangeKind, DiffRequest, DiffResult};
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{ChangeKind, DiffRequest, DiffResult};
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, state, urn};
-use crate::support::lifecycle::diff;
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::{props, state, urn};
+use crate::support::calls::diff;
 
 /// Diffs recorded and new inputs, given the recorded `outputs`.
 pub fn difference(resource: Resource, outputs: Json, old: Json, new: Json) -> DiffResult {

@@ -1,14 +1,14 @@
 //! Replacement triggers and ordering.
 
+use lifecycle::model::requests::ChangeKind::{self, AddReplace, DeleteReplace, Update, UpdateReplace};
 use metadata::model::ReplacementStrategy;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::lifecycle::ChangeKind::{self, AddReplace, DeleteReplace, Update, UpdateReplace};
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::diff_detail::difference;
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
+use crate::operations::diff_detail::difference;
+use crate::operations::models::*;
+use crate::operations::types;
 
 #[track_caller]
 fn check(resource: Resource, old: Json, new: Json, replaces: &[&str], detailed: &[(&str, ChangeKind)]) {

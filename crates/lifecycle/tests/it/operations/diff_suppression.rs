@@ -1,15 +1,15 @@
 //! Apparent differences that Diff must not report.
 
+use lifecycle::model::requests::{ChangeKind, DiffRequest};
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::lifecycle::{ChangeKind, DiffRequest};
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::diff_detail::difference;
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, urn};
-use crate::support::lifecycle::diff;
+use crate::operations::diff_detail::difference;
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::{props, urn};
+use crate::support::calls::diff;
 
 #[track_caller]
 fn assert_no_diff(resource: Resource, outputs: Json, old: Json, new: Json) {
@@ -56,7 +56,7 @@ fn an_input_that_the_outputs_already_show_is_recorded_only_after_an_edit() {
         let request = DiffRequest {
             id: "id".to_owned(),
             urn: urn("thing"),
-            olds: crate::lifecycle::values::state(json!({ "backup": "region" }), json!({})),
+            olds: crate::operations::values::state(json!({ "backup": "region" }), json!({})),
             news: program(),
             old_inputs: Some(old_inputs),
             ignore_changes: Vec::new(),
@@ -189,7 +189,7 @@ fn state_without_checkpoint_diffs_only_program_inputs() {
     let check = |checkpoint: Json, new: Json, expected: &[&str]| {
         let mut olds = props(json!({ "engine": "abc", "backup": "region", "arn": "x" }));
         if checkpoint != json!("none") {
-            olds.insert("__inputs".to_owned(), crate::lifecycle::values::val(checkpoint));
+            olds.insert("__inputs".to_owned(), crate::operations::values::val(checkpoint));
         }
         let request = DiffRequest {
             id: "id-1".to_owned(),

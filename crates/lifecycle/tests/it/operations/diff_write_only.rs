@@ -1,14 +1,14 @@
 //! Write-only values are unknown after an import and must not force a replacement.
 
+use lifecycle::model::requests::DiffRequest;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::lifecycle::DiffRequest;
 use serde_json::{Value as Json, json};
 use value::Map;
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::{props, state, urn};
-use crate::support::lifecycle::diff;
+use crate::operations::models::*;
+use crate::operations::values::{props, state, urn};
+use crate::support::calls::diff;
 
 /// A rule with a write-only listener.
 fn listener_rule() -> Resource {

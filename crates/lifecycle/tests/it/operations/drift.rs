@@ -3,10 +3,10 @@
 use metadata::model::Type::{self, Integer, String as Text};
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::refresh::{check, refreshed};
-use crate::lifecycle::values::{props, state};
-use crate::support::lifecycle::patch;
+use crate::operations::models::*;
+use crate::operations::refresh::{check, refreshed};
+use crate::operations::values::{props, state};
+use crate::support::calls::patch;
 
 #[tokio::test]
 async fn switched_union_arm_shows_as_drift() {

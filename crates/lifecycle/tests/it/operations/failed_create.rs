@@ -1,15 +1,15 @@
 //! The next run completes a partially failed create.
 
+use lifecycle::cloud::CreateFailure;
+use lifecycle::model::requests::{CreateRequest, DiffRequest, Failure, ReadRequest, UpdateRequest};
 use metadata::model::Type::{Boolean, String as Text};
 use metadata::view::Resource;
-use provider::aws::cloud_control::CreateFailure;
-use provider::lifecycle::{CreateRequest, DiffRequest, Failure, ReadRequest, UpdateRequest};
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::{props, urn};
-use crate::support::lifecycle::{self, create};
+use crate::operations::fake_cloud::{FakeCloud, service_error};
+use crate::operations::models::*;
+use crate::operations::values::{props, urn};
+use crate::support::calls::{self, create};
 
 fn creation(inputs: Json) -> CreateRequest {
     CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, preview: false }
@@ -80,7 +80,7 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
                 let inputs = Some(old_inputs);
                 let read = ReadRequest { id, urn: urn("thing"), properties, inputs, timeout: None };
                 // The refresh keeps the failure on record.
-                (olds, old_inputs) = match lifecycle::read(bucket(), read, &cloud).await {
+                (olds, old_inputs) = match calls::read(bucket(), read, &cloud).await {
                     Err(Failure::InitFailed { properties, inputs, .. }) => (properties, inputs),
                     other => panic!("{other:?}"),
                 };
@@ -94,7 +94,7 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
                 old_inputs: Some(old_inputs.clone()),
                 ignore_changes: Vec::new(),
             };
-            let response = lifecycle::diff(bucket(), &diff);
+            let response = calls::diff(bucket(), &diff);
             assert_eq!(response.detailed.keys().collect::<Vec<_>>(), changes, "{model} {reads_first}");
             assert!(response.replaces.is_empty(), "{response:?}");
 
@@ -108,7 +108,7 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
                 timeout: None,
                 preview: false,
             };
-            lifecycle::update(bucket(), update, &cloud).await.unwrap();
+            calls::update(bucket(), update, &cloud).await.unwrap();
             assert_eq!(cloud.with(|script| script.model.clone()), Some(full.clone()), "{model} {reads_first}");
             let updates = cloud.requests().into_iter().filter(|(name, _)| *name == "update").count();
             // No read shows whether the password was set, so it is sent in every case.

@@ -2,19 +2,19 @@
 
 use std::sync::LazyLock;
 
+use lifecycle::model::place::Object;
+use lifecycle::model::requests::{CheckRequest, DiffRequest, Settings};
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::model::tags::TagRules;
+use lifecycle::state;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::lifecycle::{CheckRequest, DiffRequest, Settings};
-use provider::model::place::Object;
-use provider::model::resource_type::ResourceType;
-use provider::model::tags::TagRules;
-use provider::state;
 use serde_json::{Value as Json, json};
 use value::Map;
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::{props, state, urn};
-use crate::support::lifecycle::{check, diff, patch};
+use crate::operations::models::*;
+use crate::operations::values::{props, state, urn};
+use crate::support::calls::{check, diff, patch};
 
 static SETTINGS: LazyLock<Settings> = LazyLock::new(|| Settings {
     ignore_tags: TagRules::new(paths(&["owner"]), paths(&["cost:"])),

@@ -1,15 +1,15 @@
 //! Import: Read without prior state.
 
+use lifecycle::model::requests::{Failure, ReadFound, ReadRequest, UpdateRequest};
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::lifecycle::{Failure, ReadFound, ReadRequest, UpdateRequest};
 use serde_json::json;
 
-use crate::lifecycle::fake_cloud::FakeCloud;
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, urn};
-use crate::support::lifecycle::{read, update};
+use crate::operations::fake_cloud::FakeCloud;
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::{props, urn};
+use crate::support::calls::{read, update};
 
 fn request(id: &str) -> ReadRequest {
     ReadRequest { id: id.to_owned(), urn: urn("thing"), properties: None, inputs: None, timeout: None }
@@ -70,9 +70,9 @@ async fn write_only_inputs_are_reported_and_recorded_later() {
     };
     let outputs = update(rule, request, &cloud).await.unwrap();
     assert!(cloud.requests().is_empty());
-    assert_eq!(provider::state::checkpoint::inputs(&outputs), Some(&news));
+    assert_eq!(lifecycle::state::checkpoint::inputs(&outputs), Some(&news));
     assert_eq!(outputs["listenerArn"], "arn:x".into());
-    assert!(!provider::state::checkpoint::is_imported(&outputs));
+    assert!(!lifecycle::state::checkpoint::is_imported(&outputs));
 }
 
 #[tokio::test]

@@ -1,8 +1,8 @@
 //! Lookup of path annotations such as create-only.
 
-use provider::model::marks::{Cursor, Mark};
+use lifecycle::model::marks::{Cursor, Mark};
 
-use crate::lifecycle::models::*;
+use crate::operations::models::*;
 
 #[test]
 fn marks_apply_to_descendants_and_are_visible_from_ancestors() {

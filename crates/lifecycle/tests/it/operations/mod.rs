@@ -18,7 +18,6 @@ mod failed_create;
 mod ignored_tags;
 mod import;
 mod marks;
-mod next_steps;
 mod patch;
 mod patch_whole_values;
 mod plan_matches_patch;

@@ -4,8 +4,8 @@ use metadata::model::EqualityHint;
 use metadata::model::Type::{Any, Integer, String as Text, Union};
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::patch::check;
+use crate::operations::models::*;
+use crate::operations::patch::check;
 
 #[test]
 fn union_arm_switched_out_of_band_is_fully_replaced() {

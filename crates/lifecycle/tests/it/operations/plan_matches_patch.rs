@@ -1,15 +1,15 @@
 //! The plan and the patch contain the same changes.
 
+use lifecycle::model::convert::from_cfn;
+use lifecycle::model::requests::ChangeKind::{self, Add, Delete, Update as Changed};
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::ChangeKind::{self, Add, Delete, Update as Changed};
-use provider::model::convert::from_cfn;
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::diff_detail::difference;
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::props;
-use crate::support::lifecycle::patch;
+use crate::operations::diff_detail::difference;
+use crate::operations::models::*;
+use crate::operations::values::props;
+use crate::support::calls::patch;
 
 /// A type with rules in every kind of collection. Rule properties have defaults.
 fn rules() -> Resource {

@@ -1,16 +1,16 @@
 //! Outputs in previews.
 
+use lifecycle::model::requests::{CreateRequest, DiffRequest, UpdateRequest};
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::lifecycle::{CreateRequest, DiffRequest, UpdateRequest};
 use serde_json::{Value as Json, json};
 use value::Map;
 
-use crate::lifecycle::fake_cloud::FakeCloud;
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, state, urn};
-use crate::support::lifecycle::{create, diff, update};
+use crate::operations::fake_cloud::FakeCloud;
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::{props, state, urn};
+use crate::support::calls::{create, diff, update};
 
 async fn created(resource: Resource, inputs: Json) -> Map {
     let request = CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, preview: true };

@@ -1,15 +1,15 @@
 //! Values that services reformat: JSON documents, enums and numbers.
 
+use lifecycle::model::requests::ChangeKind;
 use metadata::model::Property;
 use metadata::model::Type::{self, Any, Integer, Number, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::ChangeKind;
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::equivalence::{assert_drift, assert_equivalent, patched, planned, refreshed_inputs};
-use crate::lifecycle::models::*;
-use crate::lifecycle::refresh::refreshed;
-use crate::lifecycle::values::{props, state};
+use crate::operations::equivalence::{assert_drift, assert_equivalent, patched, planned, refreshed_inputs};
+use crate::operations::models::*;
+use crate::operations::refresh::refreshed;
+use crate::operations::values::{props, state};
 
 /// A type with free-form, typed, string and enum properties.
 fn mixed_type() -> Resource {

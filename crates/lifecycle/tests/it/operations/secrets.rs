@@ -4,9 +4,9 @@ use metadata::model::Type::{Any, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, val};
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::{props, val};
 
 fn shapes() -> Resource {
     resource(|model| {
@@ -26,7 +26,7 @@ fn shapes() -> Resource {
 
 #[track_caller]
 fn check(resource: Resource, inputs: Json, model: Json, expected: Json) {
-    let mut found = crate::support::lifecycle::stored_outputs(resource, &model, &props(inputs));
+    let mut found = crate::support::calls::stored_outputs(resource, &model, &props(inputs));
     found.remove("__inputs");
     assert_eq!(found, props(expected));
 }

@@ -4,7 +4,7 @@ use metadata::model::Property;
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
 
-use crate::lifecycle::models::*;
+use crate::operations::models::*;
 
 /// A cluster with create-only properties inside an updatable object.
 pub fn cluster() -> Resource {

@@ -1,16 +1,11 @@
 //! Updates and refreshes leave foreign entries alone.
 
-use protocol::pulumirpc as pb;
-use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use serde_json::{Value as Json, json};
-use tonic::Request;
 
 use super::{GROUP, INGRESS, ROLE, document, group, live_group_rule, live_policy, live_role, live_rule};
 use super::{policies, role, rule, shared_role, with};
 use crate::support::deployment::{Deployment, NOTHING};
-use crate::support::server::{Reply, Server};
 use crate::support::values::props;
-use crate::wire::service::{configure, provider, structure};
 
 #[tokio::test]
 async fn editing_an_inline_policy_keeps_a_separate_one() {
@@ -176,31 +171,4 @@ async fn an_invalid_foreign_entry_alone_causes_no_write() {
     stack.list("/Policies").push(Json::Null);
     stack.next_run().update(&role("logs")).await.unwrap();
     assert_eq!(stack.cloud.patches().len(), 0);
-}
-
-#[tokio::test]
-async fn an_extension_resource_shares_the_lists_of_its_type() {
-    let server = Server::start(|target, _| match target {
-        "getresource" => {
-            let description = json!({ "Identifier": "worker", "Properties": live_role("data logs").to_string() });
-            Reply::json(200, json!({ "ResourceDescription": description }).to_string())
-        }
-        _ => Reply::json(200, r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","Identifier":"worker"}}"#),
-    })
-    .await;
-    let provider = provider();
-    provider.configure(configure(&server.url, json!({}))).await.unwrap();
-    let inputs = |names: &str| json!({ "type": "AWS::IAM::Role", "properties": live_role(names) });
-    let request = pb::UpdateRequest {
-        urn: "urn:pulumi:dev::p::aws-native:index:ExtensionResource::role".to_owned(),
-        id: "worker".to_owned(),
-        olds: structure(json!({ "outputs": live_role("logs"), "__inputs": inputs("logs") })),
-        news: structure(inputs("audit")),
-        ..Default::default()
-    };
-    provider.update(Request::new(request)).await.unwrap();
-    let sent = server.seen().into_iter().find(|request| request.target == "updateresource").unwrap();
-    let body: Json = serde_json::from_str(&sent.body).unwrap();
-    let patch: Json = serde_json::from_str(body["PatchDocument"].as_str().unwrap()).unwrap();
-    assert_eq!(patch, json!([{ "op": "replace", "path": "/Policies", "value": live_role("audit data")["Policies"] }]));
 }

@@ -1,14 +1,12 @@
 //! Preserving foreign entries must not hide a change that matters for security.
 
-use std::collections::BTreeMap;
-
 use serde_json::{Value as Json, json};
 
 use super::{EGRESS, GROUP, INGRESS, ROLE, default_rule, group, live_group_rule, live_policy, live_role, live_rule};
 use super::{policies, role, rule, shared_role, with};
 use crate::support::deployment::{Deployment, NOTHING};
 use crate::support::fake_cloud::Outcome;
-use crate::support::values::{props, val};
+use crate::support::values::val;
 
 fn egress(ports: &[u16]) -> Json {
     group("securityGroupEgress", ports.iter().map(|port| rule(*port, "10.0.0.0/8")).collect())
@@ -151,42 +149,20 @@ async fn a_foreign_entry_goes_once_the_program_has_listed_and_dropped_it() {
 
 #[tokio::test]
 async fn exclusive_lists_lose_only_the_entries_that_the_plan_showed() {
-    for name in ["aws-native:iam:Role", "AWS::IAM::Role"] {
-        let mut stack = shared_role("logs").await;
-        stack.configure(json!({ "exclusiveLists": [name] }));
-        stack.up(&role("logs=s3:*")).await;
-        assert_eq!((policies(&stack).as_str(), &stack.aws().warnings), ("data logs", &Vec::new()));
-        assert_eq!(stack.next_run().refresh().await.plan(&role("logs=s3:*")), ["Delete policies[1]"]);
-        stack.list("/Policies").push(live_policy("late"));
-        stack.up(&role("logs=s3:*")).await;
-        stack.assert_warnings([&["removes items of policies", ": data.\n"], &[super::APPEARED, "late"]]);
-        assert_eq!(policies(&stack), "late logs");
-    }
+    let mut stack = shared_role("logs").await;
+    stack.make_exclusive("AWS::IAM::Role");
+    stack.up(&role("logs=s3:*")).await;
+    assert_eq!((policies(&stack).as_str(), &stack.aws().warnings), ("data logs", &Vec::new()));
+    assert_eq!(stack.next_run().refresh().await.plan(&role("logs=s3:*")), ["Delete policies[1]"]);
+    stack.list("/Policies").push(live_policy("late"));
+    stack.up(&role("logs=s3:*")).await;
+    stack.assert_warnings([&["removes items of policies", ": data.\n"], &[super::APPEARED, "late"]]);
+    assert_eq!(policies(&stack), "late logs");
     // The setting applies to neither another type nor a list that the program does not set.
     for (name, own) in [("AWS::SNS::Topic", "logs"), ("AWS::IAM::Role", "")] {
         let mut stack = shared_role(own).await;
-        stack.configure(json!({ "exclusiveLists": [name] }));
+        stack.make_exclusive(name);
         assert_eq!(stack.next_run().refresh().await.plan(&role(own)), NOTHING);
-    }
-}
-
-#[test]
-fn exclusive_lists_must_name_types_with_a_shared_list() {
-    for (setting, expected) in [
-        (
-            json!(["aws-native:iam:Rol"]),
-            "'exclusiveLists[0]': not a resource type with a list that other resources add to; did you mean AWS::IAM::Role?",
-        ),
-        (
-            json!(["AWS::IAM::Role", "AWS::Logs::LogGroup"]),
-            "'exclusiveLists[1]': not a resource type with a list that other resources add to; use one of",
-        ),
-        (json!(true), "'exclusiveLists': expected a list of strings"),
-    ] {
-        let settings = props(json!({ "exclusiveLists": setting }));
-        let error = provider::config::read(&settings, &BTreeMap::new(), None, &|_| None).unwrap_err().to_string();
-        assert!(error.contains(expected), "{error}");
-        assert_eq!(provider::config::check::failures(&settings)[0].reason, error);
     }
 }
 

@@ -1,18 +1,22 @@
-//! Calls [`Lifecycle`] as the RPCs do: with the type's schema, and with a journal that links Check to what follows it.
+//! Calls [`Lifecycle`] as the RPCs do: with the type's schema, and with a run that links Check to what follows it.
 
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock, Mutex};
 
 use futures_util::FutureExt as _;
-use metadata::view::{Properties, Resource, Type};
-use provider::aws::cloud_control::CloudControl;
-use provider::aws::records::RunRecords;
-use provider::inputs::validate::Schema;
-use provider::lifecycle::{
-    Absence, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure,
-    Lifecycle, ReadRequest, ReadResult, SchemaSource, Settings, UpdateRequest, UpdateResult,
+use lifecycle::cloud::CloudControl;
+use lifecycle::diagnostics::commands::ProviderFlags;
+use lifecycle::inputs::validate::Schema;
+use lifecycle::model::requests::{
+    CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure,
+    ReadRequest, ReadResult, Settings, UpdateRequest, UpdateResult,
 };
-use provider::model::resource_type::ResourceType;
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::model::shared_lists::SharedList;
+use lifecycle::records::Records;
+use lifecycle::step::Steps;
+use lifecycle::{Absence, Lifecycle, SchemaSource};
+use metadata::view::{Properties, Resource, Type};
 use serde_json::{Map as JsonMap, Value as Json, json};
 use value::Map;
 
@@ -21,10 +25,42 @@ use super::values::urn;
 
 thread_local! {
     /// Each test has a thread of its own, and stands for one run.
-    static RECORDS: &'static RunRecords = Box::leak(Box::default());
+    static RUN: &'static TestRun = Box::leak(Box::default());
 }
 
 static SCHEMAS: LazyLock<TestSchemas> = LazyLock::new(TestSchemas::default);
+
+/// The run of another caller than the engine, with nothing interrupted. The provider's tests cover deployments.
+#[derive(Default)]
+struct TestRun(Steps);
+
+impl Records for TestRun {
+    fn steps(&self) -> &Steps {
+        &self.0
+    }
+
+    fn flags(&self) -> ProviderFlags {
+        ProviderFlags::default()
+    }
+
+    fn is_deployment(&self) -> bool {
+        false
+    }
+
+    fn id(&self) -> Option<String> {
+        None
+    }
+
+    fn interrupted_name(&self, _: &str, _: &str) -> Option<String> {
+        None
+    }
+
+    fn announce_item(&self, _: &SharedList, _: &str, _: &str) {}
+
+    fn has_item(&self, _: &SharedList, _: &str, _: &str) -> bool {
+        false
+    }
+}
 
 /// The embedded schema of a real type, and a derived one of a test type. The key is the address of the type's token,
 /// because test types share their names.
@@ -80,7 +116,7 @@ fn derived_schema(resource: Resource) -> Json {
 }
 
 fn of(resource_type: impl Into<ResourceType>) -> Lifecycle<'static> {
-    Lifecycle::new(resource_type, &*SCHEMAS, Some(RECORDS.with(|records| *records)))
+    Lifecycle::new(resource_type, &*SCHEMAS, Some(RUN.with(|run| *run)))
 }
 
 pub fn check(ty: impl Into<ResourceType>, request: CheckRequest, settings: &Settings) -> Result<CheckResult, Failure> {
@@ -154,6 +190,6 @@ pub fn patch(ty: impl Into<ResourceType>, old: &Map, new: &Map, model: &Json) ->
 /// The outputs that the provider stores for a model.
 pub fn stored_outputs(resource_type: impl Into<ResourceType>, model: &Json, inputs: &Map) -> Map {
     let resource_type = resource_type.into();
-    let live = provider::model::convert::from_cfn(model, resource_type.properties()).unwrap();
-    provider::state::outputs(resource_type, live, inputs.clone())
+    let live = lifecycle::model::convert::from_cfn(model, resource_type.properties()).unwrap();
+    lifecycle::state::outputs(resource_type, live, inputs.clone())
 }

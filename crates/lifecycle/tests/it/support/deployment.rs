@@ -3,12 +3,12 @@
 //! The cloud applies each patch, unless a method whose name ends in `_to` dictates the model. Those methods and
 //! [`Deployment::up`] start a run with an empty log. The others add to the log of the current run.
 
-use std::collections::BTreeMap;
 use std::ops::{Deref, DerefMut};
 use std::sync::MutexGuard;
 
-use provider::lifecycle::{CheckResult, DiffResult, Failure};
-use provider::state::checkpoint;
+use lifecycle::model::requests::Settings;
+use lifecycle::model::requests::{CheckResult, DiffResult, Failure};
+use lifecycle::state::checkpoint;
 use serde_json::{Value as Json, json};
 use value::Map;
 
@@ -86,15 +86,16 @@ impl Deployment {
     /// The state that the Go provider stores for these inputs and this model.
     pub fn from_go(token: &str, inputs: &Json, model: Json) -> Self {
         let (mut deployment, inputs) = (Self::undeployed(token), props(inputs.clone()));
-        deployment.state = super::lifecycle::stored_outputs(deployment.resource_type, &model, &inputs);
+        deployment.state = super::calls::stored_outputs(deployment.resource_type, &model, &inputs);
         deployment.engine_inputs = Some(inputs);
         deployment.aws().model = Some(model);
         deployment
     }
 
-    pub fn configure(&mut self, settings: Json) {
-        let configuration = provider::config::read(&props(settings), &BTreeMap::new(), None, &|_| None).unwrap();
-        self.resource_type.settings = Box::leak(Box::new(configuration.settings));
+    /// Sets `exclusiveLists` to one type.
+    pub fn make_exclusive(&mut self, cfn_type: &'static str) {
+        let settings = Settings { exclusive_lists: vec![cfn_type], ..Settings::default() };
+        self.resource_type.settings = Box::leak(Box::new(settings));
     }
 
     /// Replaces both copies of the inputs, as a refresh by another provider does.

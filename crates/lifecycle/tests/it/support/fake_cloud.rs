@@ -2,11 +2,12 @@
 
 use std::sync::Mutex;
 
+use lifecycle::cloud::error::CloudErrorKind;
+use lifecycle::cloud::receipt::{Receipt, RecordedCreate};
+use lifecycle::cloud::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::state::outline::Outline;
 use metadata::view::Resource;
-use provider::aws::cloud_control::error::CloudErrorKind;
-use provider::aws::cloud_control::tracking::{Receipt, RecordedCreate};
-use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
-use provider::state::outline::Outline;
 use serde_json::{Value as Json, json};
 
 use super::handler::{complete_object, without};
@@ -144,6 +145,8 @@ impl Script {
 }
 
 impl CloudControl for FakeCloud {
+    fn conceal(&self, _: &Secrets) {}
+
     async fn create(
         &self,
         operation: &Operation<'_>,

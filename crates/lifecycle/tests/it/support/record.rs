@@ -1,14 +1,14 @@
 //! Drives one resource through its lifecycle, and stores what the engine stores.
 
-use provider::lifecycle::{
+use lifecycle::model::requests::{
     CheckRequest, CheckResult, CreateRequest, DiffRequest, DiffResult, Failure, ReadRequest, Settings, UpdateRequest,
 };
-use provider::model::resource_type::ResourceType;
-use provider::state::checkpoint;
+use lifecycle::model::resource_type::ResourceType;
+use lifecycle::state::checkpoint;
 use value::{Map, Urn};
 
+use super::calls;
 use super::fake_cloud::FakeCloud;
-use super::lifecycle;
 
 /// The engine's state record of a resource. A call that fails with partial state stores it and returns the failure.
 #[derive(Clone)]
@@ -39,12 +39,12 @@ impl Record {
     pub fn check(&self, news: Map) -> CheckResult {
         let olds = self.engine_inputs.clone().unwrap_or_default();
         let request = CheckRequest { urn: self.urn.clone(), olds, news, random_seed: vec![1; 32], naming: None };
-        lifecycle::check(self.resource_type, request, &Settings::default()).unwrap()
+        calls::check(self.resource_type, request, &Settings::default()).unwrap()
     }
 
     pub fn diff(&self, news: &Map) -> DiffResult {
         let UpdateRequest { id, urn, olds, news, old_inputs, ignore_changes, .. } = self.request(news);
-        lifecycle::diff(self.resource_type, &DiffRequest { id, urn, olds, news, old_inputs, ignore_changes })
+        calls::diff(self.resource_type, &DiffRequest { id, urn, olds, news, old_inputs, ignore_changes })
     }
 
     /// The detailed diff, as in `Delete tags[1]`.
@@ -60,7 +60,7 @@ impl Record {
     pub async fn create(&mut self, inputs: &Map, cloud: &FakeCloud) -> Result<(), Failure> {
         let (urn, properties) = (self.urn.clone(), inputs.clone());
         let request = CreateRequest { urn, properties, timeout: None, preview: false };
-        let result = lifecycle::create(self.resource_type, request, cloud).await;
+        let result = calls::create(self.resource_type, request, cloud).await;
         self.store(result.map(|created| (created.properties, inputs.clone())))
     }
 
@@ -69,7 +69,7 @@ impl Record {
         let properties = Some(self.state.clone()).filter(|state| !state.is_empty());
         let inputs = self.engine_inputs.clone().filter(|_| properties.is_some());
         let request = ReadRequest { id: self.id.clone(), urn: self.urn.clone(), properties, inputs, timeout: None };
-        let result = lifecycle::read(self.resource_type, request, cloud).await;
+        let result = calls::read(self.resource_type, request, cloud).await;
         self.store(result.map(|found| found.map(|it| (it.properties, it.inputs)).expect("the resource exists")))
     }
 
@@ -82,7 +82,7 @@ impl Record {
     }
 
     pub async fn update(&mut self, news: &Map, cloud: &FakeCloud) -> Result<(), Failure> {
-        let result = lifecycle::update(self.resource_type, self.request(news), cloud).await;
+        let result = calls::update(self.resource_type, self.request(news), cloud).await;
         // The engine stores only the outputs of a failed update, and keeps its old inputs.
         if let Err(Failure::InitFailed { properties, .. }) = &result {
             self.state = properties.clone();
@@ -93,7 +93,7 @@ impl Record {
 
     /// Returns the outputs of an update's preview.
     pub async fn preview(&self, news: &Map, cloud: &FakeCloud) -> Result<Map, Failure> {
-        lifecycle::update(self.resource_type, UpdateRequest { preview: true, ..self.request(news) }, cloud).await
+        calls::update(self.resource_type, UpdateRequest { preview: true, ..self.request(news) }, cloud).await
     }
 
     fn request(&self, news: &Map) -> UpdateRequest {

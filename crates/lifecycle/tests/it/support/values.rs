@@ -25,7 +25,7 @@ pub fn props(json: Json) -> Map {
 /// Recorded outputs with a checkpoint.
 pub fn state(outputs: Json, inputs: Json) -> Map {
     let mut state = props(outputs);
-    provider::state::checkpoint::put(&mut state, props(inputs));
+    lifecycle::state::checkpoint::put(&mut state, props(inputs));
     state
 }
 

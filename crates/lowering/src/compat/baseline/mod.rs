@@ -10,9 +10,6 @@ use crate::package::tokens::PACKAGE;
 use crate::package::{Token, TypeSpec};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-/// Marks the rebuilt schema of a retired resource, so that Check can warn about it.
-pub const RETIRED_KEYWORD: &str = "x-retired";
-
 /// Limits recursion on a corrupt inventory.
 const MAX_TYPE_DEPTH: usize = 200;
 

@@ -6,7 +6,7 @@
 //!
 //! This applies to the pinned schemas and `--source aws` only, because other sources may select types on purpose.
 
-use super::{Baseline, RETIRED_KEYWORD, as_object, parse_type};
+use super::{Baseline, as_object, parse_type};
 use crate::compat::inventory::{Members, ResourceFacts, TypeFacts, tokens_in};
 use crate::package::deprecation::RETIRED_RESOURCE;
 use crate::package::{Token, TypeSpec};
@@ -31,7 +31,7 @@ impl Baseline {
         json!({
             "typeName": facts.cfn_type,
             "description": RETIRED_RESOURCE,
-            RETIRED_KEYWORD: true,
+            (cfn::RETIRED_KEYWORD): true,
             "properties": properties,
             "definitions": self.definitions(pending),
             "additionalProperties": false,

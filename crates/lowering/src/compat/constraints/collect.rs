@@ -9,7 +9,6 @@ use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 
 use super::{Facts, LIMITS, Place, Places, ROOT};
-use crate::compat::baseline::RETIRED_KEYWORD;
 
 /// Keywords whose subschemas describe the same value.
 const ARMS: [&str; 5] = ["allOf", "anyOf", "oneOf", "then", "else"];
@@ -78,7 +77,7 @@ impl<'a> Walk<'a> {
         let facts = [
             // As a `Value`, the resource has sorted keys.
             ("digest", Some(digest(&(self.schema, json!(resource)), 6))),
-            ("retired", self.schema.get(RETIRED_KEYWORD).map(|_| String::new())),
+            ("retired", self.schema.get(cfn::RETIRED_KEYWORD).map(|_| String::new())),
             ("tags", tags.map(|tags| format!("{} ({:?})", tags.property, tags.style))),
             ("taggable", (self.schema["tagging"]["taggable"] == false && tags.is_some()).then(|| "false".to_owned())),
             ("name", resource.auto_name.as_ref().map(name)),

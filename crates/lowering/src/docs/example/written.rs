@@ -48,8 +48,8 @@ macro_rules! embed {
     ($($name:literal $(=> $project:literal)?)*) => {
         &[$(File {
             path: concat!("cf-schemas/examples/", $name, ".yaml"),
-            text: include_str!(concat!("../../../../cf-schemas/examples/", $name, ".yaml")),
-            project: concat!($(include_str!(concat!("../../../../", $project, "/Pulumi.yaml")))?),
+            text: include_str!(concat!("../../../../../cf-schemas/examples/", $name, ".yaml")),
+            project: concat!($(include_str!(concat!("../../../../../", $project, "/Pulumi.yaml")))?),
         }),*]
     };
 }

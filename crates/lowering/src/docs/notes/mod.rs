@@ -17,7 +17,7 @@
 //! | The shapes of an untyped value | A union with a list, which [is published as any value](crate::package::list_unions) |
 //! | Shared list | `shared-lists.yaml` |
 //! | Holds data, and the data class | `existence.yaml` |
-//! | **In Pulumi:** the equivalent of a CloudFormation feature | `lowering/data/cloudformation-features.yaml` |
+//! | **In Pulumi:** the equivalent of a CloudFormation feature | `crates/lowering/data/cloudformation-features.yaml` |
 //!
 //! A generic note describes Pulumi; only a row with evidence states what a handler does. A top-level input also lists
 //! the notes on paths inside it. A nested type can occur at several paths, so a note that is true of only some of them

@@ -11,12 +11,12 @@ use serde::Deserialize;
 use crate::source::yaml::{self, YamlError};
 
 /// Lines of a type, a path and a source, between tabs.
-pub(super) const CREDENTIALS: &str = include_str!("../../../../cf-schemas/semantics/credentials.tsv");
+pub(super) const CREDENTIALS: &str = include_str!("../../../../../cf-schemas/semantics/credentials.tsv");
 
 pub(super) static TABLES: LazyLock<Result<Tables, YamlError>> = LazyLock::new(|| {
     macro_rules! read {
         ($file:literal) => {
-            yaml::read($file, include_str!(concat!("../../../../cf-schemas/semantics/", $file)))?
+            yaml::read($file, include_str!(concat!("../../../../../cf-schemas/semantics/", $file)))?
         };
     }
     Ok(Tables {

@@ -2,7 +2,7 @@
 //!
 //! The table is derived data and the same for every package, so it is embedded instead of passed in.
 
-const TABLE: &str = include_str!("../../../../cf-schemas/semantics/service-names.tsv");
+const TABLE: &str = include_str!("../../../../../cf-schemas/semantics/service-names.tsv");
 
 /// The limits of one type. A length of 0 means no limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

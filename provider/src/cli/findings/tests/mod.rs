@@ -4,10 +4,10 @@ mod old_resources;
 
 use std::collections::BTreeSet;
 
+use lifecycle::diagnostics::commands::Pulumi;
 use serde_json::{Value as Json, json};
 
 use super::*;
-use crate::diagnostics::commands::Pulumi;
 
 const GO: Context<'static> = Context {
     resource_by_token: generated::resource,
@@ -235,7 +235,7 @@ fn pending_create_has_its_own_step_without_a_command() {
     let report = state.report();
     assert!(report.contains("outside the state:\n  \"killed\" (aws-native:sns:Topic)\n"), "{report}");
     assert!(!report.contains("the last run failed") && !report.contains("pulumi "), "{report}");
-    let manual = include_str!("../../../../docs/user/troubleshooting.md");
+    let manual = include_str!("../../../../../docs/user/troubleshooting.md");
     assert!(report.contains("\"After a kill\"") && manual.contains("\n## After a kill\n"), "{report}");
 
     for operation in ["updating", "deleting"] {

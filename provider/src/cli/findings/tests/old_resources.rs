@@ -100,7 +100,7 @@ fn every_old_record_is_listed() {
 
 #[test]
 fn consent_is_reported_while_its_record_is_in_the_state() {
-    use crate::config::consent::{self, Consents};
+    use aws::config::consent::{self, Consents};
 
     let mut state = renamed();
     let old = old_table(&mut state).clone();

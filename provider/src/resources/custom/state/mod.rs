@@ -17,13 +17,13 @@
 
 use std::collections::BTreeMap;
 
+use aws::services::ObjectLocation;
+use lifecycle::model::requests::Failure;
+use lifecycle::state::checkpoint;
+use lifecycle::state_keys::{REPLACED, UNFINISHED};
 use value::{Map, Unknown, Value};
 
-use crate::aws::services::ObjectLocation;
-use crate::model::requests::Failure;
 use crate::resources::inputs::{field, recorded};
-use crate::state::checkpoint;
-use crate::state_keys::{REPLACED, UNFINISHED};
 
 #[cfg(test)]
 mod tests;

@@ -1,7 +1,7 @@
+use lifecycle::diagnostics::redact::Secrets;
 use serde_json::{Value as Json, json};
 
 use super::*;
-use crate::diagnostics::redact::Secrets;
 use crate::resources::custom::messages::Response;
 
 const LOG_STREAM: &str = "2024/04/30/[$LATEST]0a1b";

@@ -5,12 +5,12 @@
 
 use std::collections::BTreeMap;
 
+use aws::services::MAX_URL_VALIDITY;
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::model::detector;
 use value::{Map, Value};
 
 use super::{Creation, Physical, Request, State};
-use crate::aws::services::MAX_URL_VALIDITY;
-use crate::diagnostics::redact::Secrets;
-use crate::model::detector;
 use crate::resources::custom::messages::{INPUTS, Inputs, PROPERTIES, Response, Status};
 use crate::resources::inputs::changes;
 

@@ -20,7 +20,7 @@ use tonic::{Request, Response, Status};
 use value::Map;
 
 use super::{Entry, Journal, Resource, Stack};
-use crate::support::lifecycle::embedded_schema;
+use crate::support::calls::embedded_schema;
 use crate::support::values::props;
 
 thread_local! {

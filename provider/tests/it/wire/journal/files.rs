@@ -3,10 +3,10 @@
 use std::fs;
 use std::time::Duration;
 
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl, CreateFailure};
-use provider::aws::journal::{Entry, Journal, Place};
-use provider::state::outline::Outline;
+use aws::journal::{Entry, Journal, Place};
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl, CreateFailure};
+use lifecycle::state::outline::Outline;
 
 use super::{HOUR, create, desired, files, folder, is_kept, killed};
 use crate::wire::script::{Harness, URN, operation};

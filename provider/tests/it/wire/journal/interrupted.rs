@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::CloudControl;
-use provider::aws::cloud_control::tracking::RecordedCreate;
+use lifecycle::cloud::CloudControl;
+use lifecycle::cloud::receipt::RecordedCreate;
 
 use super::{HOUR, create, desired, folder, is_kept, killed};
 use crate::wire::script::{Harness, URN, operation};

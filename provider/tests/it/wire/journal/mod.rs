@@ -4,10 +4,10 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl, CreateFailure};
-use provider::aws::journal::{Journal, Place};
-use provider::state::outline::Outline;
+use aws::journal::{Journal, Place};
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl, CreateFailure};
+use lifecycle::state::outline::Outline;
 use serde_json::{Value as Json, json};
 use tempfile::TempDir;
 

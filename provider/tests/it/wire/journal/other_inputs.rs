@@ -1,7 +1,7 @@
 //! An interrupted create that is retried with different inputs.
 
-use provider::aws::cloud_control::{CloudControl, CreateFailure};
-use provider::state::outline::Outline;
+use lifecycle::cloud::{CloudControl, CreateFailure};
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 
 use super::{HOUR, create, folder, is_kept, killed};

@@ -1,12 +1,12 @@
 //! Reads that return `errors-5xx` when the metric filter `errors` is requested.
 
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl as _, CreateFailure, Operation};
-use provider::lifecycle::{Code, Failure, ReadRequest, UpdateRequest};
-use provider::state::outline::Outline;
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation};
+use lifecycle::model::requests::{Code, Failure, ReadRequest, UpdateRequest};
+use lifecycle::state::outline::Outline;
 use serde_json::{Value as Json, json};
 
-use crate::support::lifecycle;
+use crate::support::calls;
 use crate::support::values::{props, state};
 use crate::wire::ownership::HOUR;
 use crate::wire::script::{Harness, URN, operation};
@@ -37,7 +37,7 @@ async fn refresh_and_import_find_only_the_requested_resource() {
             let (harness, urn, properties) =
                 (harness(&[response]), value::Urn::parse(URN).unwrap(), properties.clone());
             let request = ReadRequest { id: ID.to_owned(), urn, properties, inputs: None, timeout: None };
-            let found = lifecycle::read(generated::resource_by_cfn(TYPE).unwrap(), request, &harness.client).await;
+            let found = calls::read(generated::resource_by_cfn(TYPE).unwrap(), request, &harness.client).await;
             assert_eq!(found.unwrap().is_some(), exists, "{response}");
         }
     }
@@ -54,14 +54,14 @@ async fn refresh_drops_every_kind_of_log_resource_whose_handler_searches_by_pref
         let resource = generated::resource_by_cfn(type_name).unwrap();
         let model =
             |value: &str| if in_group { json!({"LogGroupName": "app", name: value}) } else { json!({name: value}) };
-        let inputs = provider::model::convert::from_cfn(&model("errors"), resource.properties()).unwrap();
+        let inputs = lifecycle::model::convert::from_cfn(&model("errors"), resource.properties()).unwrap();
         let inputs = value::json::to_json(&inputs.into()).unwrap();
 
         for (returned, exists) in [("errors", true), ("errors-5xx", false)] {
             let harness = harness(&[&format!("get {}", model(returned))]);
             let (urn, properties) = (value::Urn::parse(URN).unwrap(), Some(state(inputs.clone(), inputs.clone())));
             let request = ReadRequest { id: id.to_owned(), urn, properties, inputs: None, timeout: None };
-            let found = lifecycle::read(resource, request, &harness.client).await;
+            let found = calls::read(resource, request, &harness.client).await;
             assert_eq!(found.unwrap().is_some(), exists, "{type_name} {returned}");
         }
     }
@@ -80,7 +80,7 @@ async fn update_does_not_patch_the_model_of_another_resource() {
         timeout: None,
         preview: false,
     };
-    let failure = lifecycle::update(generated::resource_by_cfn(TYPE).unwrap(), request, &harness.client).await;
+    let failure = calls::update(generated::resource_by_cfn(TYPE).unwrap(), request, &harness.client).await;
     assert!(matches!(failure, Err(Failure::Refused { code: Code::NotFound, .. })), "{failure:?}");
     assert_eq!(harness.calls(), "get");
 }

@@ -1,8 +1,8 @@
 //! The one clock of an operation's retries, and the time until ordinary mistakes fail.
 
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl as _, CreateFailure, Operation};
-use provider::state::outline::Outline;
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation};
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 use tokio::time::{Duration, sleep};
 

@@ -1,8 +1,8 @@
 //! Roles and policies that another provider has just written, so that this process has no record of them.
 
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl as _, CreateFailure, Operation};
-use provider::state::outline::Outline;
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation};
+use lifecycle::state::outline::Outline;
 use serde_json::{Value as Json, json};
 
 use crate::wire::ownership::HOUR;

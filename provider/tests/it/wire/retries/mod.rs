@@ -9,17 +9,16 @@ mod turns;
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl as _, Operation};
-use provider::lifecycle::CreateRequest;
-use provider::state::outline::Outline;
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl as _, Operation};
+use lifecycle::model::requests::CreateRequest;
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 
 use super::models;
 use super::ownership::HOUR;
 use super::script::{Harness, URN, operation};
-
-use crate::support::lifecycle::{self};
+use crate::support::calls;
 
 /// Creates a resource whose handler has a timeout of two minutes. Returns the id or the error, and the seconds taken.
 async fn create_with_short_handler(script: &str, timeout: Option<Duration>) -> (String, f64) {
@@ -30,7 +29,7 @@ async fn create_with_short_handler(script: &str, timeout: Option<Duration>) -> (
     harness.client = harness.client.with_types(|_| Some(resource()));
     let urn = value::Urn::parse(URN).unwrap();
     let request = CreateRequest { urn, properties: value::Map::new(), timeout, preview: false };
-    let outcome = lifecycle::create(resource(), request, &harness.client).await;
+    let outcome = calls::create(resource(), request, &harness.client).await;
     harness.calls();
     (outcome.map_or_else(|error| error.to_string(), |created| created.id), harness.seconds().round())
 }

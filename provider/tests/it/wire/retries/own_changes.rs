@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::{CloudControl as _, CreateFailure, Operation};
-use provider::state::outline::Outline;
+use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation};
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 use tokio::time::sleep;
 

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl as _, CreateFailure};
-use provider::state::outline::Outline;
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl as _, CreateFailure};
+use lifecycle::state::outline::Outline;
 use serde_json::json;
 
 use crate::wire::ownership::HOUR;

@@ -1,14 +1,14 @@
 //! The status lines of retries.
 
+use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl as _, Operation};
+use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::state::outline::Outline;
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::aws::cloud_control::tracking::RecordedCreate;
-use provider::aws::cloud_control::{CloudControl as _, Operation};
 use provider::catalog::Catalog;
-use provider::diagnostics::redact::Secrets;
 use provider::rpc::Provider;
-use provider::state::outline::Outline;
 use serde_json::json;
 use tokio::time::{Duration, timeout};
 use tokio_util::sync::CancellationToken;

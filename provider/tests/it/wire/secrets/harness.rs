@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
+use lifecycle::model::convert::to_cfn;
+use lifecycle::model::place::Object;
 use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, decode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use provider::catalog::Catalog;
-use provider::model::convert::to_cfn;
-use provider::model::place::Object;
 use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;

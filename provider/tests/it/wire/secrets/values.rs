@@ -164,3 +164,22 @@ pub(super) fn collect_plaintext(value: &Value, found: &mut String) {
     }
     found.push('\n');
 }
+
+#[test]
+fn nested_secrets_from_the_wire_are_collapsed() {
+    use protocol::codec::{DecodeOptions, EncodeOptions, decode_value, encode_value};
+    use value::Value;
+
+    // Built from wire objects, because the codec never writes nested wrappers.
+    let layer = |value: Value| {
+        Value::object([
+            ("4dabf18193072939515e22adb298388d", "1b47061264138c4ac30d75fd1eb44270".into()),
+            ("value", value),
+        ])
+    };
+    let deep = (0..400).fold(Value::object([("TOKEN", "t".into())]), |value, _| layer(value));
+    let bytes = encode_value(&deep, EncodeOptions::KEEP);
+    let mut state = decode_value(&bytes, DecodeOptions::KEEP).expect("fewer layers than the codec refuses");
+    lifecycle::state::checkpoint::collapse_secrets(&mut state);
+    assert_eq!(state, Value::secret(Value::object([("TOKEN", "t".into())])));
+}

@@ -1,11 +1,11 @@
 //! The models that update handlers get, for real types with their schemas.
 
+use lifecycle::model::requests::DiffRequest;
 use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use provider::catalog::Catalog;
-use provider::lifecycle::DiffRequest;
 use provider::rpc::Provider;
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
@@ -13,7 +13,7 @@ use tonic::Request;
 
 use super::server::{Reply, Server};
 use super::service::configure;
-use crate::support::lifecycle::{self};
+use crate::support::calls;
 use crate::support::values::{props, state, urn};
 
 mod advice;
@@ -76,7 +76,7 @@ impl Edit {
 
     /// The model that the handler gets.
     async fn model(&self) -> Json {
-        provider::change::patch::verify::applied(&self.live, self.patch().await.as_array().unwrap()).unwrap()
+        lifecycle::change::patch::verify::applied(&self.live, self.patch().await.as_array().unwrap()).unwrap()
     }
 
     /// The next step after the handler has failed, or an empty string.
@@ -95,7 +95,7 @@ impl Edit {
             old_inputs: None,
             ignore_changes: self.ignore_changes.clone(),
         };
-        let plan = lifecycle::diff(generated::resource(&self.token).unwrap(), &request);
+        let plan = calls::diff(generated::resource(&self.token).unwrap(), &request);
         assert!(plan.replaces.is_empty() && !plan.detailed.is_empty(), "{plan:?}");
         plan.warnings.join("\n")
     }

@@ -5,7 +5,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use anyhow::{Context as _, Result, bail, ensure};
-use provider::change::patch::verify::applied;
+use lifecycle::change::patch::verify::applied;
 use serde_json::{Value as Json, json};
 
 use super::Case;

@@ -1,9 +1,9 @@
 //! One resource of a check, as the engine and as another client of Cloud Control see it.
 
 use anyhow::{Context, Result, bail, ensure};
+use aws::cloud_control::api::Mutation;
 use protocol::pulumirpc::DiffResponse;
 use protocol::pulumirpc::diff_response::DiffChanges;
-use provider::aws::cloud_control::api::Mutation;
 use serde_json::{Value as Json, json};
 
 use super::Finding;

@@ -4,7 +4,7 @@
 //! what a read returns, how the next run ends and what an empty patch does. The Go provider sends such a patch.
 
 use anyhow::{Context, Result, bail, ensure};
-use provider::aws::cloud_control::api::Mutation;
+use aws::cloud_control::api::Mutation;
 use serde_json::{Value as Json, json};
 
 use super::Finding;

@@ -1,7 +1,7 @@
 //! The probe of a type that Cloud Control is believed to reject although it has a create handler.
 
 use anyhow::{Context, Result, bail};
-use provider::aws::cloud_control::api::Mutation;
+use aws::cloud_control::api::Mutation;
 
 use super::super::cases::Model;
 use super::super::subject::Subject;

@@ -1,7 +1,7 @@
 //! Probes of what an update handler rejects.
 
 use anyhow::{Context, Result, bail, ensure};
-use provider::aws::cloud_control::api::Mutation;
+use aws::cloud_control::api::Mutation;
 use serde_json::{Value as Json, json};
 
 use super::{Probe, Verdict, pointers};

@@ -1,4 +1,4 @@
-//! What the lock stops when Pulumi runs the Go provider. These are the results in provider/src/config/lock.rs.
+//! What the lock stops when Pulumi runs the Go provider. These are the results in crates/aws/src/config/lock.rs.
 //!
 //! A stand-in plays the Go provider, unless `PEER` names a folder with the real one.
 

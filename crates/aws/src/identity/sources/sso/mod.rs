@@ -4,26 +4,26 @@ use std::io::ErrorKind;
 use std::path::PathBuf;
 use std::time::{Duration, SystemTime};
 
-use aws_credential_types::Credentials;
-use aws_credential_types::provider::{self, error::CredentialsError};
+use aws_credential_types::provider::error::CredentialsError;
+use aws_credential_types::{Credentials, provider};
 use aws_sdk_sso::config::retry::RetryPartition;
 use aws_sdk_ssooidc::error::{ProvideErrorMetadata as _, SdkError};
 use aws_sdk_ssooidc::operation::create_token::CreateTokenError;
 use aws_smithy_types::DateTime;
 use aws_types::SdkConfig;
 use aws_types::region::Region;
+use lifecycle::diagnostics::commands::aws_for_profile;
+use lifecycle::diagnostics::hints::CHECK_NETWORK;
 use tokio::time::Instant;
 
 use super::cache_lock;
 use super::sso_token::{self, ReadError, Token};
-use crate::aws::http::guard::describe_transport_error;
-use crate::aws::http::retry::RetryPolicy;
-use crate::aws::identity::account::TRY_AGAIN;
-use crate::aws::identity::transient::{failure, is_transient_call};
-use crate::aws::identity::{MAX_BACKOFF, MissingCredentials, service_config, token_bucket};
 use crate::config::Configuration;
-use crate::diagnostics::commands::aws_for_profile;
-use crate::diagnostics::hints::CHECK_NETWORK;
+use crate::http::guard::describe_transport_error;
+use crate::http::retry::RetryPolicy;
+use crate::identity::account::TRY_AGAIN;
+use crate::identity::transient::{failure, is_transient_call};
+use crate::identity::{MAX_BACKOFF, MissingCredentials, service_config, token_bucket};
 
 /// Other programs, such as the AWS CLI, renew the token without our lock, and may write it in place. These are the
 /// pauses in which they can finish.
@@ -38,16 +38,16 @@ const CHECK_PROFILE: &str =
 
 /// A role in IAM Identity Center.
 #[derive(Debug)]
-pub(crate) struct Sso {
-    pub(crate) profile: String,
+pub struct Sso {
+    pub profile: String,
     /// The profile as messages name it.
-    pub(crate) origin: String,
-    pub(crate) cache_directory: PathBuf,
+    pub origin: String,
+    pub cache_directory: PathBuf,
     /// The name of the `sso-session`, or the start URL of a legacy profile.
-    pub(crate) cache_key: String,
-    pub(crate) region: String,
-    pub(crate) account_id: String,
-    pub(crate) role_name: String,
+    pub cache_key: String,
+    pub region: String,
+    pub account_id: String,
+    pub role_name: String,
 }
 
 impl Sso {
@@ -216,7 +216,7 @@ fn oidc_client(shared: &SdkConfig, configuration: &Configuration, deadline: Inst
 
 /// Seconds since the Unix epoch.
 fn now() -> i64 {
-    i64::try_from(crate::process::clock::now().as_secs()).unwrap_or(i64::MAX)
+    i64::try_from(crate::clock::now().as_secs()).unwrap_or(i64::MAX)
 }
 
 #[cfg(test)]

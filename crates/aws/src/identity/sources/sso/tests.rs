@@ -9,10 +9,10 @@ use aws_smithy_runtime_api::client::result::ConnectorError;
 use serde_json::json;
 
 use super::*;
-use crate::aws::identity::resolve::Resolver;
-use crate::aws::identity::sources::TIMEOUT;
-use crate::aws::identity::{base_config, credentials};
 use crate::config;
+use crate::identity::resolve::Resolver;
+use crate::identity::sources::TIMEOUT;
+use crate::identity::{base_config, credentials};
 
 /// With a valid token the first call goes to the portal, and with an expired one to the OIDC service.
 const EXPIRIES: [&str; 2] = ["2099-01-01T00:00:00Z", "2020-01-01T00:00:00Z"];

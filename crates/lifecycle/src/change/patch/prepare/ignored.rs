@@ -32,21 +32,21 @@ use crate::state::{masks, refresh};
 
 /// The inputs of an update, with live values at the ignored paths.
 #[derive(Default)]
-pub(crate) struct Preserved {
-    pub(crate) old: Map,
-    pub(crate) new: Map,
+pub struct Preserved {
+    pub old: Map,
+    pub new: Map,
     /// The paths at which `new` differs from the engine's inputs, as far as they are not secret.
-    pub(crate) paths: Vec<PreservedPath>,
+    pub paths: Vec<PreservedPath>,
     /// The lists in which a live element has no partner, and an ignored value that has changed since the last refresh.
-    pub(crate) blocking: Vec<String>,
+    pub blocking: Vec<String>,
     /// Those in which the stored read already differs from the inputs, which may only be AWS's form of them.
     doubtful: Vec<PropertyPath>,
 }
 
-pub(crate) struct PreservedPath {
-    pub(crate) path: PropertyPath,
+pub struct PreservedPath {
+    pub path: PropertyPath,
     /// Whether the engine had changed the element's value there, by copying that of another element.
-    pub(crate) is_copied: bool,
+    pub is_copied: bool,
 }
 
 /// The rest of an ignored path.
@@ -72,7 +72,7 @@ struct Site<'a> {
 
 impl Preserved {
     /// Returns `None` if the engine's inputs need no change.
-    pub(crate) fn of(
+    pub fn of(
         resource_type: ResourceType,
         ignore_changes: &IgnoreChanges,
         state: &StoredState,

@@ -41,7 +41,7 @@ const MAX_REPORTED: usize = 5;
 
 /// The rules. The first Check of a type searches the text for it, and a rule is parsed when it first applies.
 #[derive(Debug, Default)]
-pub(crate) struct RuleSet {
+pub struct RuleSet {
     /// One line for each rule: its name, its locations and its schema, separated by tabs.
     text: &'static str,
     by_type: Mutex<HashMap<String, Arc<[Rule]>>>,
@@ -78,7 +78,7 @@ impl Rule {
 
 /// Where the inputs of a resource have its properties.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Layout {
+pub enum Layout {
     /// At the top, under the SDK's names.
     Sdk(Properties),
     /// In the named input, under CloudFormation's names.
@@ -95,7 +95,7 @@ impl Layout {
 
 /// The resource to check.
 #[derive(Clone, Copy)]
-pub(crate) struct Subject<'a> {
+pub struct Subject<'a> {
     pub cfn_type: &'a str,
     pub layout: Layout,
     /// The deployed inputs, whose findings are not reported. They are empty for a new resource.
@@ -108,17 +108,17 @@ pub(crate) struct Subject<'a> {
 }
 
 impl RuleSet {
-    pub(crate) fn new(text: &'static str) -> Self {
+    pub fn new(text: &'static str) -> Self {
         Self { text, by_type: Mutex::default() }
     }
 
     /// The names of the rules. A name may repeat.
-    pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
+    pub fn names(&self) -> impl Iterator<Item = &'static str> {
         self.text.lines().filter_map(|line| line.split('\t').next())
     }
 
     /// Adds the new findings in the checked inputs to the warnings or the failures.
-    pub(crate) fn check(&self, subject: Subject<'_>, checked: &mut CheckResult) {
+    pub fn check(&self, subject: Subject<'_>, checked: &mut CheckResult) {
         let all = self.of_type(subject.cfn_type);
         if all.is_empty() {
             return;

@@ -1,8 +1,8 @@
 //! The plan matches the patch for every single edit of random inputs: a removal, change, duplication or move.
 
+use lifecycle::model::marks::Mark;
+use lifecycle::model::place::{Object, Place, Shape};
 use metadata::view::Type;
-use provider::model::marks::Mark;
-use provider::model::place::{Object, Place, Shape};
 use serde_json::Value as Json;
 use value::{Map, PropertyPath, Segment, Value};
 

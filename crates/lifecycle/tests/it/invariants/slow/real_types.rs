@@ -1,8 +1,8 @@
 //! Invariants over every real type, using a full sample, one with every leaf changed, and one with reversed lists.
 
+use lifecycle::model::marks::Mark;
+use lifecycle::model::place::Object;
 use metadata::view::{Operation, Properties, Property, Resource, Type};
-use provider::model::marks::Mark;
-use provider::model::place::Object;
 use value::{Map, Value};
 
 use crate::invariants::driver::{Driver, same, with_secrets};

@@ -2,7 +2,7 @@
 //!
 //! Programs are written as models here, so that each can be compared with what the handler gets.
 
-use provider::lifecycle::Failure;
+use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::{json_of, outputs, resource};

@@ -149,7 +149,7 @@ async fn a_refresh_gives_a_write_only_value_only_to_its_own_entry() {
         scene.by_hand(json!([{"Id": id, "Status": "Disabled"}]));
         scene.deployment.refresh().await;
 
-        let inputs = super::json_of(provider::state::checkpoint::inputs(&scene.deployment.state).unwrap().clone());
+        let inputs = super::json_of(lifecycle::state::checkpoint::inputs(&scene.deployment.state).unwrap().clone());
         assert_eq!(inputs.to_string().contains("expiredObjectDeleteMarker"), is_kept, "{inputs}");
     }
 }

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle::model::convert::to_cfn;
+use lifecycle::model::place::Object;
 use metadata::view::{Operation, Property, Resource, Type};
-use provider::model::convert::to_cfn;
-use provider::model::place::Object;
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
@@ -54,8 +54,8 @@ struct Run {
 }
 
 fn subjects() -> Vec<Subject> {
-    let writes = table(include_str!("../../../../../cf-schemas/semantics/writes.yaml"));
-    let updates = table(include_str!("../../../../../cf-schemas/semantics/updates.yaml"));
+    let writes = table(include_str!("../../../../../../cf-schemas/semantics/writes.yaml"));
+    let updates = table(include_str!("../../../../../../cf-schemas/semantics/updates.yaml"));
     let pointers = |paths: &Json| {
         Vec::from_iter(paths.as_array().into_iter().flatten().map(|path| format!("/{}", path.as_str().unwrap())))
     };

@@ -1,17 +1,17 @@
 //! Diff, Read and patches all ignore values that the service only normalizes.
 
+use lifecycle::model::convert::from_cfn;
+use lifecycle::model::requests::{ChangeKind, DiffResult};
 use metadata::model::EqualityHint;
 use metadata::model::Type::{self, Any, Boolean, Integer, Number, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{ChangeKind, DiffResult};
-use provider::model::convert::from_cfn;
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::diff_detail::difference;
-use crate::lifecycle::models::*;
-use crate::lifecycle::refresh::refreshed;
-use crate::lifecycle::values::{props, state};
-use crate::support::lifecycle::patch;
+use crate::operations::diff_detail::difference;
+use crate::operations::models::*;
+use crate::operations::refresh::refreshed;
+use crate::operations::values::{props, state};
+use crate::support::calls::patch;
 
 mod transforms;
 

@@ -1,17 +1,17 @@
 //! Property transforms.
 
+use lifecycle::model::requests::{ReadRequest, UpdateRequest};
 use metadata::model::EqualityHint;
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{ReadRequest, UpdateRequest};
 use serde_json::{Value as Json, json};
 
 use super::{assert_drift, assert_equivalent, patched, planned, refreshed_inputs};
-use crate::lifecycle::fake_cloud::FakeCloud;
-use crate::lifecycle::models::*;
-use crate::lifecycle::refresh::refreshed;
-use crate::lifecycle::values::{props, state, urn};
-use crate::support::lifecycle::{self};
+use crate::operations::fake_cloud::FakeCloud;
+use crate::operations::models::*;
+use crate::operations::refresh::refreshed;
+use crate::operations::values::{props, state, urn};
+use crate::support::calls;
 
 /// A type with simple, alternative, pattern, constant, sibling-dependent and unparsable transforms.
 fn cluster() -> Resource {
@@ -179,7 +179,7 @@ async fn refresh_reports_an_exhausted_budget_once() {
             timeout: None,
         };
         let cloud = FakeCloud::holding(json!({ "Rules": rules("Protocol", "c") }));
-        let found = lifecycle::read(cluster(), request, &cloud).await.unwrap().unwrap();
+        let found = calls::read(cluster(), request, &cloud).await.unwrap().unwrap();
 
         assert_eq!(found.inputs, props(json!({ "rules": rules("protocol", "c") })));
         let warnings = cloud.with(|script| std::mem::take(&mut script.warnings));
@@ -258,7 +258,7 @@ async fn unparsable_transform_is_reported_by_diff_read_and_update() {
         timeout: None,
         preview: false,
     };
-    lifecycle::update(cluster(), request, &cloud).await.unwrap();
+    calls::update(cluster(), request, &cloud).await.unwrap();
     assert_eq!(cloud.with(|script| std::mem::take(&mut script.warnings)), reported);
 
     let request = ReadRequest {
@@ -268,6 +268,6 @@ async fn unparsable_transform_is_reported_by_diff_read_and_update() {
         inputs: Some(props(old)),
         timeout: None,
     };
-    lifecycle::read(cluster(), request, &cloud).await.unwrap();
+    calls::read(cluster(), request, &cloud).await.unwrap();
     assert_eq!(cloud.with(|script| std::mem::take(&mut script.warnings)), reported);
 }

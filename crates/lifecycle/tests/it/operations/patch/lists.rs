@@ -4,9 +4,9 @@ use metadata::model::Type::{Integer, String as Text};
 use serde_json::json;
 
 use super::check;
-use crate::lifecycle::equivalence::patched;
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
+use crate::operations::equivalence::patched;
+use crate::operations::models::*;
+use crate::operations::types;
 
 #[test]
 fn replaced_lists_preserve_service_added_fields() {

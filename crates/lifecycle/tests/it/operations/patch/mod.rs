@@ -4,10 +4,10 @@ use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::props;
-use crate::support::lifecycle::patch;
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::props;
+use crate::support::calls::patch;
 
 mod lists;
 mod tags;

@@ -3,8 +3,8 @@
 use serde_json::json;
 
 use super::check;
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
+use crate::operations::models::*;
+use crate::operations::types;
 
 #[test]
 fn managed_tags_are_never_touched() {

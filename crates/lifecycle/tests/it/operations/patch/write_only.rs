@@ -4,8 +4,8 @@ use metadata::model::Type::{Integer, String as Text};
 use serde_json::json;
 
 use super::check;
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
+use crate::operations::models::*;
+use crate::operations::types;
 
 #[test]
 fn write_only_values_are_resent() {

@@ -1,16 +1,16 @@
 //! Refresh updates only the inputs that the program manages, and only for significant differences.
 
+use lifecycle::model::requests::{DiffRequest, ReadFound, ReadRequest};
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{DiffRequest, ReadFound, ReadRequest};
 use serde_json::{Value as Json, json};
 use value::Map;
 
-use crate::lifecycle::fake_cloud::FakeCloud;
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, state, urn};
-use crate::support::lifecycle::{diff, read};
+use crate::operations::fake_cloud::FakeCloud;
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::{props, state, urn};
+use crate::support::calls::{diff, read};
 
 mod nested;
 
@@ -30,7 +30,7 @@ pub async fn refreshed(resource: Resource, properties: Map, live: Json) -> ReadF
 pub async fn check(resource: Resource, outputs: Json, inputs: Json, live: Json, expected: Json) {
     let found = refreshed(resource, state(outputs, inputs.clone()), live.clone()).await;
     assert_eq!(found.inputs, props(expected.clone()), "inputs {inputs} live {live}");
-    assert_eq!(provider::state::checkpoint::inputs(&found.properties), Some(&found.inputs));
+    assert_eq!(lifecycle::state::checkpoint::inputs(&found.properties), Some(&found.inputs));
     let again = refreshed(resource, found.properties.clone(), live).await;
     assert_eq!(again, found, "a second refresh");
     // The engine displays drift by diffing the refreshed inputs against the previous ones.
@@ -83,7 +83,7 @@ async fn unexpected_output_does_not_inherit_checkpoint_secretness() {
     let inputs = json!({ "engine": "pg" });
     let live = json!({ "Engine": "pg", "Surprise": { "SubKey": 1 } });
     let found = refreshed(database(), state(inputs.clone(), inputs), live).await;
-    assert_eq!(found.properties["surprise"], crate::lifecycle::values::val(json!({ "subKey": 1 })));
+    assert_eq!(found.properties["surprise"], crate::operations::values::val(json!({ "subKey": 1 })));
 }
 
 #[tokio::test]
@@ -181,7 +181,7 @@ async fn inputs_keep_program_order_and_outputs_service_order() {
     let live = json!({ "AssumeRolePolicyDocument": {}, "ManagedPolicyArns": ["a", "z"] });
     let found = refreshed(types::role(), state(inputs.clone(), inputs.clone()), live).await;
     assert_eq!(found.inputs, props(inputs));
-    assert_eq!(found.properties["managedPolicyArns"], crate::lifecycle::values::val(json!(["a", "z"])));
+    assert_eq!(found.properties["managedPolicyArns"], crate::operations::values::val(json!(["a", "z"])));
 }
 
 #[tokio::test]

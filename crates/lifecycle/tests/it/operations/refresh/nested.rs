@@ -4,9 +4,9 @@ use metadata::model::Type::{self, String as Text};
 use serde_json::{Value as Json, json};
 
 use super::{check, database, refreshed};
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, state};
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::{props, state};
 
 #[tokio::test]
 async fn secret_moved_out_of_band_stays_secret() {

@@ -1,12 +1,13 @@
 //! Schema references, invalid schemas, strict validation and caching.
 
-use provider::inputs::validate::{Schema, Schemas};
-use provider::lifecycle::{Absence, CheckRequest, Settings};
+use lifecycle::Absence;
+use lifecycle::inputs::validate::{Schema, Schemas};
+use lifecycle::model::requests::{CheckRequest, Settings};
 use serde_json::json;
 
 use super::{thing, warned};
-use crate::lifecycle::values::{props, urn};
-use crate::support::lifecycle::check_against;
+use crate::operations::values::{props, urn};
+use crate::support::calls::check_against;
 
 #[test]
 fn root_violation_has_no_path() {

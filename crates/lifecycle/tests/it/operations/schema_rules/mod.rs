@@ -1,14 +1,14 @@
 //! Validation of each JSON Schema keyword.
 
+use lifecycle::inputs::validate::Schema;
+use lifecycle::model::requests::{CheckRequest, Settings};
 use metadata::model::Type::{self, Any, Boolean, Number, String as Text};
 use metadata::view::Resource;
-use provider::inputs::validate::Schema;
-use provider::lifecycle::{CheckRequest, Settings};
 use serde_json::{Value as Json, json};
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::{props, urn};
-use crate::support::lifecycle::check_against;
+use crate::operations::models::*;
+use crate::operations::values::{props, urn};
+use crate::support::calls::check_against;
 
 mod documents;
 mod property_groups;

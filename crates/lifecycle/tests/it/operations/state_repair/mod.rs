@@ -1,16 +1,16 @@
 //! Legacy and corrupt states are repaired without changing the resource.
 
+use lifecycle::model::requests::{DiffRequest, ReadRequest, UpdateRequest};
+use lifecycle::state_keys::{IMPORTED, INPUTS};
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{DiffRequest, ReadRequest, UpdateRequest};
-use provider::state_keys::{IMPORTED, INPUTS};
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
-use crate::lifecycle::fake_cloud::FakeCloud;
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::{props, state, urn};
-use crate::support::lifecycle::{diff, read, update};
+use crate::operations::fake_cloud::FakeCloud;
+use crate::operations::models::*;
+use crate::operations::values::{props, state, urn};
+use crate::support::calls::{diff, read, update};
 
 mod names;
 
@@ -147,7 +147,7 @@ async fn legacy_states_are_repaired() {
     let mut deep_inputs = props(inputs());
     deep_inputs.insert("env".to_owned(), Value::object([("TOKEN", layers("t".into(), 4))]));
     deep.insert(INPUTS.to_owned(), layers(deep_inputs.into(), 4));
-    provider::state::checkpoint::collapse_secrets_in(&mut deep);
+    lifecycle::state::checkpoint::collapse_secrets_in(&mut deep);
     assert_repaired("layers of secrecy", deep, None).await;
 
     assert_repaired(
@@ -210,7 +210,7 @@ async fn legacy_states_are_repaired() {
             inputs["port"] = json!(text);
         });
         assert_repaired("a stringified number on both sides", recorded.clone(), None).await;
-        let inputs = provider::state::checkpoint::inputs(&recorded).cloned();
+        let inputs = lifecycle::state::checkpoint::inputs(&recorded).cloned();
         let mut bare = recorded;
         bare.remove(INPUTS);
         assert_repaired("a stringified number that the engine has", bare, inputs).await;

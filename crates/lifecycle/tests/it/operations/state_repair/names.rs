@@ -1,14 +1,14 @@
 //! State properties that are not in the schema.
 
+use lifecycle::model::place::Object;
+use lifecycle::state::checkpoint::{canonical, canonical_inputs};
 use metadata::model::Type::{self, Any, String as Text};
-use provider::model::place::Object;
-use provider::state::checkpoint::{canonical, canonical_inputs};
 use serde_json::{Value as Json, json};
 use value::Value;
 
 use super::{database, inputs};
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::{props, val};
+use crate::operations::models::*;
+use crate::operations::values::{props, val};
 
 #[test]
 fn name_case_is_corrected_from_the_schema() {

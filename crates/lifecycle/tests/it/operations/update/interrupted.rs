@@ -1,19 +1,19 @@
 //! State and recovery after failed or interrupted updates.
 
+use lifecycle::cloud::{CloudError, CloudErrorKind};
+use lifecycle::model::requests::{DiffRequest, Failure, ReadRequest};
+use lifecycle::state::checkpoint;
 use metadata::model::Type::{Any, String as Text};
 use metadata::view::Resource;
-use provider::aws::cloud_control::{CloudError, CloudErrorKind};
-use provider::lifecycle::{DiffRequest, Failure, ReadRequest};
-use provider::state::checkpoint;
 use serde_json::{Value as Json, json};
 use value::Map;
 
 use super::{request, run};
-use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, state, urn, val};
-use crate::support::lifecycle::{self, update};
+use crate::operations::fake_cloud::{FakeCloud, service_error};
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::{props, state, urn, val};
+use crate::support::calls::{self, update};
 
 #[tokio::test]
 async fn failed_update_keeps_old_state_or_returns_partial_state() {
@@ -145,7 +145,7 @@ async fn interrupted_update_converges_on_retry_or_revert() {
             inputs: Some(inputs),
             timeout: None,
         };
-        let found = lifecycle::read(mixed_type(), read, &cloud).await.unwrap().unwrap();
+        let found = calls::read(mixed_type(), read, &cloud).await.unwrap().unwrap();
 
         let plan = |news: Json| {
             let request = DiffRequest {
@@ -156,7 +156,7 @@ async fn interrupted_update_converges_on_retry_or_revert() {
                 old_inputs: Some(found.inputs.clone()),
                 ignore_changes: Vec::new(),
             };
-            let response = lifecycle::diff(mixed_type(), &request);
+            let response = calls::diff(mixed_type(), &request);
             assert!(response.replaces.is_empty() && response.record_only, "{response:?}");
             response.detailed.into_keys().collect::<Vec<_>>()
         };
@@ -188,7 +188,7 @@ async fn interrupted_update_converges_on_retry_or_revert() {
 #[tokio::test]
 async fn failed_update_keeps_the_import_marker() {
     let mut imported = state(json!({ "size": "1" }), json!({ "size": "1" }));
-    imported.insert(provider::state_keys::IMPORTED.to_owned(), true.into());
+    imported.insert(lifecycle::state_keys::IMPORTED.to_owned(), true.into());
     let cloud = FakeCloud::holding(json!({ "Size": "1" }));
     match run_interrupted(&cloud, false, imported, json!({ "size": "2" })).await {
         Failure::InitFailed { properties, .. } => assert!(checkpoint::is_imported(&properties)),

@@ -1,16 +1,16 @@
 //! Update against a fake cloud.
 
+use lifecycle::model::requests::{Code, Failure, UpdateRequest};
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::lifecycle::{Code, Failure, UpdateRequest};
 use serde_json::{Value as Json, json};
 use value::Map;
 
-use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
-use crate::lifecycle::models::*;
-use crate::lifecycle::types;
-use crate::lifecycle::values::{props, state, urn};
-use crate::support::lifecycle::update;
+use crate::operations::fake_cloud::{FakeCloud, service_error};
+use crate::operations::models::*;
+use crate::operations::types;
+use crate::operations::values::{props, state, urn};
+use crate::support::calls::update;
 
 mod interrupted;
 

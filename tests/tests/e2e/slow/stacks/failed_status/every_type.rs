@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle::model::convert::from_cfn;
 use metadata::view::{Property, Resource, Type};
-use provider::model::convert::from_cfn;
 use serde_json::{Value as Json, json};
 
 use super::super::{Stack, UP, program, urn};

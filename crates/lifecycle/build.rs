@@ -1,5 +1,5 @@
-//! Compiles some of the tables in `cf-schemas/semantics/` to Rust constants, records the git commit and sets linker options.
-#![allow(clippy::disallowed_methods, reason = "a build script reads Cargo's environment")]
+//! Compiles some of the tables in `cf-schemas/semantics/` to Rust constants.
+#![allow(clippy::disallowed_methods, reason = "a build script reads its inputs and Cargo's environment")]
 
 /// One module per table, named after its file, which explains each field.
 mod build {
@@ -13,11 +13,8 @@ mod build {
     pub mod updates;
     pub mod writes;
 }
-#[path = "build/linker.rs"]
-mod linker;
 
 use std::path::Path;
-use std::process::Command;
 
 use proc_macro2::TokenStream;
 use serde::Deserialize;
@@ -35,13 +32,6 @@ enum Evidence {
 }
 
 fn main() {
-    record_commit();
-    linker::configure();
-    // In place of `debug_assertions`, which the development profile turns off.
-    println!("cargo::rustc-check-cfg=cfg(development)");
-    if !is_release() {
-        println!("cargo::rustc-cfg=development");
-    }
     let results = [
         compile("equivalents", build::equivalents::emit),
         compile("existence", build::existence::emit),
@@ -57,30 +47,8 @@ fn main() {
     }
 }
 
-/// Sets `GIT_COMMIT` for `--version`. Development builds update it only when the sources change, so that a commit
-/// alone does not recompile the crate.
-fn record_commit() {
-    println!("cargo::rerun-if-changed=src");
-    if is_release()
-        && let Some(reflog) = rev_parse(&["--git-path", "logs/HEAD"])
-    {
-        println!("cargo::rerun-if-changed={reflog}");
-    }
-    println!("cargo::rustc-env=GIT_COMMIT={}", rev_parse(&["--short", "HEAD"]).as_deref().unwrap_or("unknown"));
-}
-
-/// Whether the profile is `release` or inherits from it.
-fn is_release() -> bool {
-    std::env::var("PROFILE").is_ok_and(|profile| profile == "release")
-}
-
-fn rev_parse(arguments: &[&str]) -> Option<String> {
-    let output = Command::new("git").args(["--git-dir=../.git", "rev-parse"]).args(arguments).output().ok()?;
-    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
-}
-
 fn compile<T: DeserializeOwned>(name: &str, emit: fn(&T) -> TokenStream) -> Result<()> {
-    let path = format!("../cf-schemas/semantics/{name}.yaml");
+    let path = format!("../../cf-schemas/semantics/{name}.yaml");
     println!("cargo::rerun-if-changed={path}");
     let yaml = std::fs::read_to_string(&path).map_err(|error| format!("{path}: {error}"))?;
     let table = serde_saphyr::from_str(&yaml).map_err(|error| format!("{path}: {error}"))?;

@@ -5,17 +5,17 @@ use std::io::Write;
 use std::sync::{Arc, OnceLock};
 
 use anyhow::{Result, anyhow, bail, ensure};
+use aws::config::{self, Configuration, region};
+use aws::http::guard;
+use aws::identity::{self, Resolver, Session};
 use aws_sdk_cloudcontrol::error::ProvideErrorMetadata;
+use lifecycle::diagnostics::commands::{Argument, Pulumi};
 
 use super::report::Report;
 use super::{INVALID_SETTINGS, UNREAD_SETTINGS};
-use crate::aws::http::guard;
-use crate::aws::identity::{self, Resolver, Session};
 use crate::cli::stack::{Settings, Stack};
 use crate::cli::state::State;
 use crate::cli::variable;
-use crate::config::{self, Configuration, region};
-use crate::diagnostics::commands::{Argument, Pulumi};
 
 pub(super) const LABELS: [&str; 4] = ["region", "credentials", "account", "endpoint"];
 const ROLE_SETTINGS: [&str; 3] = ["assumeRole", "assumeRoleWithWebIdentity", "assumeRoles"];

@@ -1,12 +1,11 @@
 //! Nulls are data in free-form JSON, and mean "unset" everywhere else.
 
-use provider::lifecycle::DiffResult;
+use lifecycle::model::requests::DiffResult;
 use serde_json::{Value as Json, json};
 
-use crate::known_types::json_of;
-use crate::known_types::served::Served;
-use crate::known_types::values::state;
+use super::{Served, json_of};
 use crate::support::deployment::{Deployment, NOTHING};
+use crate::support::values::state;
 
 fn rule(codes: &Json) -> (Json, Json) {
     let pattern = json!({ "detail": { "errorCode": codes } });

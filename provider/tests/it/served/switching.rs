@@ -1,14 +1,16 @@
 //! An unchanged program replaces nothing after a switch of providers, a schema refresh or a change of `defaultTags`.
 
-use metadata::view::Property;
-use provider::lifecycle::{CheckRequest, CheckResult, Settings};
-use provider::state::checkpoint;
+use lifecycle::model::requests::{CheckRequest, CheckResult, DiffRequest, Settings};
+use lifecycle::state::checkpoint;
+use metadata::view::{Property, Resource};
+use serde_json::{Value as Json, json};
+use value::Map;
 
-use super::served::Served;
-use super::*;
+use super::{Served, json_of, resource};
+use crate::support::calls::{check, diff, embedded_schema};
 use crate::support::deployment::NOTHING;
-use crate::support::lifecycle::{check, embedded_schema};
 use crate::support::samples::samples_of;
+use crate::support::values::{self, props, state, urn};
 
 const GROUP: &str = "personalize:DatasetGroup";
 
@@ -225,17 +227,4 @@ fn a_generated_name_stays_if_its_property_is_no_longer_autonamed() {
             CheckRequest { urn: urn("web"), olds: props(olds), news: Map::new(), random_seed: vec![1], naming: None };
         assert_eq!(check(thing, request, &Settings::default()).unwrap().inputs, props(expected));
     }
-}
-
-#[test]
-fn keys_that_the_go_provider_respelled_in_a_refresh_plan_nothing() {
-    let program = |name: &str| json!({ "keySchema": [{ "AttributeName": name, "KeyType": "HASH" }] });
-    let refreshed_by_go = json!({ "keySchema": [{ "attributeName": "id", "keyType": "HASH" }] });
-    let model = json!({ "KeySchema": [{ "AttributeName": "id", "KeyType": "HASH" }] });
-    assert_equivalent("dynamodb:Table", program("id"), model.clone());
-
-    let table = resource("dynamodb:Table");
-    assert!(!planned(table, &refreshed_by_go, &program("ID"), &model).detailed.is_empty());
-    assert_ne!(patched(table, &refreshed_by_go, &program("ID"), &model), json!([]));
-    assert_drift("dynamodb:Table", program("ID"), model);
 }

@@ -3,8 +3,8 @@
 use metadata::view::Resource;
 
 use super::page::Property;
-use crate::inputs::composite_ids::id_format;
 use crate::resources::{custom, extension, object};
+use crate::stack::composite_ids::id_format;
 
 /// The notes that `lowering::docs::notes` appends to an input, each with the introduction of its list.
 /// They combine the metadata with several semantics tables, so reading them keeps a page consistent with the SDKs.

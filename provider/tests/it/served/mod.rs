@@ -1,5 +1,9 @@
 //! One resource, driven through the RPCs with its real schema, against a stub that returns the model that a test dictates.
 
+mod known_types;
+mod nulls;
+mod switching;
+
 use std::sync::{Arc, Mutex};
 
 use bytes::Bytes;
@@ -14,12 +18,19 @@ use tokio_util::sync::CancellationToken;
 use tonic::Request;
 use value::Map;
 
-use crate::known_types::json_of;
-use crate::support::lifecycle::embedded_schema;
+use crate::support::calls::embedded_schema;
 use crate::support::server::{Reply, Server};
 use crate::support::values::props;
 
-pub struct Served {
+fn resource(token: &str) -> metadata::view::Resource {
+    generated::resource(&format!("aws-native:{token}")).unwrap()
+}
+
+fn json_of(props: Map) -> Json {
+    value::json::to_json(&props.into()).unwrap()
+}
+
+struct Served {
     provider: Provider,
     server: Server,
     urn: String,
@@ -42,12 +53,12 @@ fn plain(field: Option<&Bytes>) -> Map {
 
 impl Served {
     /// Validation is strict, so that a warning of Check fails the test.
-    pub async fn new(token: &str, id: &str) -> Self {
+    async fn new(token: &str, id: &str) -> Self {
         Self::with(token, id, json!({ "strictValidation": "true" })).await
     }
 
     /// Configures the provider with further `settings`.
-    pub async fn with(token: &str, id: &str, settings: Json) -> Self {
+    async fn with(token: &str, id: &str, settings: Json) -> Self {
         let (live, next): (Arc<Mutex<Json>>, Arc<Mutex<Json>>) = Default::default();
         let (model, written, identifier) = (live.clone(), next.clone(), id.to_owned());
         let server = Server::start(move |operation, _| {
@@ -87,22 +98,22 @@ impl Served {
     }
 
     /// Continues with another resource, whose state an earlier run or another provider wrote.
-    pub fn load(&mut self, token: &str, state: &Map, inputs: &Map) {
+    fn load(&mut self, token: &str, state: &Map, inputs: &Map) {
         self.urn = format!("urn:pulumi:dev::p::aws-native:{token}::thing");
         [self.state, self.inputs] = [state, inputs].map(|map| Some(encode(map, EncodeOptions::KEEP)));
     }
 
-    pub fn state(&self) -> Map {
+    fn state(&self) -> Map {
         plain(self.state.as_ref())
     }
 
     /// The inputs that the engine has recorded.
-    pub fn inputs(&self) -> Json {
+    fn inputs(&self) -> Json {
         json_of(plain(self.inputs.as_ref()))
     }
 
     /// Returns the desired state.
-    pub async fn create(&mut self, program: &Json, after: &Json) -> Json {
+    async fn create(&mut self, program: &Json, after: &Json) -> Json {
         *self.next.lock().unwrap() = after.clone();
         self.inputs = self.check(program).await;
         let request =
@@ -112,7 +123,7 @@ impl Served {
     }
 
     /// Refreshes the resource, or imports it if it has no state.
-    pub async fn read(&mut self, live: &Json) {
+    async fn read(&mut self, live: &Json) {
         *self.live.lock().unwrap() = live.clone();
         let (urn, id, properties, inputs) =
             (self.urn.clone(), self.id.clone(), self.state.clone(), self.inputs.clone());
@@ -122,7 +133,7 @@ impl Served {
     }
 
     /// The detailed diff, as in `Delete tags[1]`.
-    pub async fn plan(&self, program: &Json) -> Vec<String> {
+    async fn plan(&self, program: &Json) -> Vec<String> {
         let (urn, id, olds, old_inputs) = (self.urn.clone(), self.id.clone(), self.state.clone(), self.inputs.clone());
         let request =
             pb::DiffRequest { urn, id, olds, old_inputs, news: self.check(program).await, ..Default::default() };
@@ -134,7 +145,7 @@ impl Served {
     }
 
     /// Returns the patch.
-    pub async fn update(&mut self, program: &Json, after: &Json) -> Json {
+    async fn update(&mut self, program: &Json, after: &Json) -> Json {
         *self.next.lock().unwrap() = after.clone();
         let news = self.check(program).await;
         let (urn, id, olds, old_inputs) = (self.urn.clone(), self.id.clone(), self.state.clone(), self.inputs.clone());

@@ -1,0 +1,33 @@
+//! The provider's rules: what to send to AWS, what to show and what to store.
+//!
+//! [`Lifecycle`] is the entry, and [`cloud::CloudControl`] the exit. This crate opens no file and no connection.
+//!
+//! A module may import only modules that are listed before it.
+//!
+//! | modules | purpose |
+//! |---|---|
+//! | `panics`, `state_keys` | catching the panics of third-party code; reserved keys in stored outputs |
+//! | `diagnostics` | secret redaction, suggestions, shared hints and the commands that messages print |
+//! | `model` | resource types, name conversion, tags, the detector of credentials, lifecycle requests and responses |
+//! | `compare` | semantic equality of property values, and the pairing of list elements |
+//! | `inputs` | autonaming and validation of resource inputs |
+//! | `state` | inputs and outputs to store after a write, refresh or import |
+//! | `change` | diffs, JSON patches and previewed outputs |
+//! | `step`, `records` | what one call of the engine passes to a later one; what the rules need to know of the run |
+//! | `cloud` | the operations of Cloud Control as a trait, and their errors |
+//! | `operations` | Check, Diff, Create, Read, Update and Delete, and the next step after a failure |
+
+pub mod change;
+pub mod cloud;
+pub mod compare;
+pub mod diagnostics;
+pub mod inputs;
+pub mod model;
+pub mod operations;
+pub mod panics;
+pub mod records;
+pub mod state;
+pub mod state_keys;
+pub mod step;
+
+pub use operations::{Absence, FailedDelete, Lifecycle, SchemaSource};

@@ -1,0 +1,29 @@
+//! What the rules need to know of the run that a call belongs to.
+
+use crate::diagnostics::commands::ProviderFlags;
+use crate::model::shared_lists::SharedList;
+use crate::step::Steps;
+
+/// The records of one run of the engine, as a configured provider sees them.
+pub trait Records: Sync {
+    /// What the earlier calls of each resource's step have found.
+    fn steps(&self) -> &Steps;
+
+    /// The flags that address this provider in the commands that messages print.
+    fn flags(&self) -> ProviderFlags;
+
+    /// Whether the caller is the engine, and the provider resource is in its state.
+    fn is_deployment(&self) -> bool;
+
+    /// Identifies the run in each of its processes. Other callers than the engine have none.
+    fn id(&self) -> Option<String>;
+
+    /// The generated name that an interrupted create of this resource has sent as `property`.
+    fn interrupted_name(&self, urn: &str, property: &str) -> Option<String>;
+
+    /// Tells the run that a separate resource has the item with this key in a list of the resource `owner`.
+    fn announce_item(&self, list: &SharedList, owner: &str, item: &str);
+
+    /// Whether any process of the run has [announced](Self::announce_item) the item.
+    fn has_item(&self, list: &SharedList, owner: &str, item: &str) -> bool;
+}
