@@ -4,7 +4,7 @@
 
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow};
 use codegen::compat::behavior::Behavior;
 use codegen::compat::constraints::Constraints;
 use codegen::compat::digest::tokens;
@@ -14,7 +14,6 @@ use codegen::emit::OutputFile;
 
 use super::files::read_optional;
 use super::pipeline::Run;
-use super::swap::Journal;
 use super::workspace::{DIGESTS, INVENTORY, NAMES, Workspace};
 use super::{InputArgs, inventory, names};
 
@@ -46,16 +45,8 @@ impl Accepted {
         Ok(Self { names: Some(names), inventory: text.as_ref().map(inventory::Text::parse).transpose()?, text })
     }
 
-    /// Like [`Self::load`], but fails after an interrupted run or on an inconsistent state.
+    /// Like [`Self::load`], but fails on an inconsistent state.
     pub fn load_verified(workspace: &Workspace, input: &InputArgs) -> Result<Self> {
-        let folder = workspace.generated();
-        if let Some(journal) = Journal::find(&folder)? {
-            bail!(
-                "{}: an interrupted run left {} files to be replaced or removed; run `make generate` to finish it",
-                folder.display(),
-                journal.len()
-            );
-        }
         let accepted = Self::load(workspace, input)?;
         accepted.require_consistent()?;
         Ok(accepted)

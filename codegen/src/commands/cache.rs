@@ -4,9 +4,9 @@ use anyhow::Result;
 use codegen::emit::OutputFile;
 
 use super::console::Console;
+use super::output::Destination;
 use super::stamp::{self, Files, Paths, Stamp};
 use super::summary::Summary;
-use super::swap::{Destination, JOURNAL};
 use super::workspace::Workspace;
 use super::{InputArgs, inputs, output, ownership};
 
@@ -51,7 +51,7 @@ impl<'a> Cache<'a> {
         }
         let _lock = ownership::lock(folder, console)?;
         // Another run may have held the lock and changed the outputs.
-        let Some(last) = matching_stamp().filter(|_| !folder.join(JOURNAL).exists()) else { return Ok(None) };
+        let Some(last) = matching_stamp() else { return Ok(None) };
         let path = |key: &str| key.strip_prefix(CHECKOUT).map_or_else(|| folder.join(key), |path| checkout.join(path));
         let paths: Paths = last.outputs.keys().map(|key| (key.clone(), path(key))).collect();
         let outputs = stamp::scan(&paths, &last.outputs);

@@ -13,7 +13,7 @@ use super::accepted::{self, Accepted};
 use super::console::{Console, counted};
 use super::pipeline::Run;
 use super::workspace::Workspace;
-use super::{InputArgs, Outcome, inventory, names, parallel, pipeline, stack_export, swap};
+use super::{InputArgs, Outcome, files, inventory, names, parallel, pipeline, stack_export};
 
 /// Decompression limit for a package schema.
 const MAX_SCHEMA_BYTES: usize = 1 << 30;
@@ -87,7 +87,7 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
         }
     };
     match options.output {
-        Some(file) => swap::write_file(file, text.as_bytes())?,
+        Some(file) => files::write_file(file, text.as_bytes())?,
         None => console.result(&text).context("failed to write to standard output")?,
     }
 
@@ -118,8 +118,8 @@ fn versions(path: &Path, run: &Run) -> Result<String> {
 }
 
 fn read_exceptions(path: &Path) -> Result<BTreeSet<String>> {
-    let text = fs::read_to_string(path).with_context(|| format!("{}: cannot read", path.display()))?;
-    let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
+    let text = files::read_text(path).with_context(|| format!("{}: cannot read", path.display()))?;
+    let lines = text.lines().map(str::trim).zip(1..);
     let change = |(line, number): (&str, usize)| match line.split_once('\t') {
         Some((change, _)) => Ok(change.trim_end().to_owned()),
         None => bail!("{}:{number}: expected a change, a tab and the reason to accept it", path.display()),

@@ -6,9 +6,8 @@ use anyhow::{Result, bail};
 use codegen::emit::report;
 
 use super::accepted::{self, Accepted};
-use super::console::{Console, counted};
+use super::console::Console;
 use super::output::{Committed, Differences};
-use super::swap::Journal;
 use super::timing::Stages;
 use super::workspace::Workspace;
 use super::{InputArgs, changes, ownership, pipeline};
@@ -43,14 +42,6 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
     let files = run.into_files(console, &Stages::start(), &changes, true, input.download_url())?;
 
     let _lock = lock()?;
-    if let Some(journal) = Journal::find(folder)? {
-        bail!(
-            "{}: an interrupted run left {} to be replaced or removed; run `{fix_command}` to finish it",
-            folder.display(),
-            counted(journal.len(), "file")
-        );
-    }
-
     let differences = Differences::find(&files, folder)?;
     let mut stale: Vec<String> =
         differences.paths(&files).iter().map(|path| folder.join(path).display().to_string()).collect();

@@ -8,7 +8,7 @@ use codegen::package::slim::select_services;
 
 use super::console::Console;
 use super::workspace::Workspace;
-use super::{Export, InputArgs, pipeline, swap};
+use super::{Export, InputArgs, files, pipeline};
 
 pub fn export(
     workspace: &Workspace,
@@ -42,7 +42,7 @@ pub fn export(
     }
 
     match file {
-        Some(file) => swap::write_file(file, text.as_bytes()),
+        Some(file) => files::write_file(file, text.as_bytes()),
         None => console.result(&text).context("failed to write to standard output"),
     }
 }

@@ -13,11 +13,10 @@ use super::cache::Cache;
 use super::console::{Console, counted};
 use super::documentation::{self, Documentation};
 use super::fidelity::{Findings, LIMITS};
-use super::output::{Committed, Differences};
+use super::output::{Committed, Destination, Differences};
 use super::pipeline::{Download, Run};
 use super::selection::Selection;
 use super::summary::Summary;
-use super::swap::{self, Destination, Journal};
 use super::timing::Stages;
 use super::workspace::{NAMES, Workspace};
 use super::{InputArgs, changes, names, ownership, pipeline, stamp};
@@ -90,9 +89,6 @@ pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, opt
         bail!("--forget-names changes {NAMES}, which needs the pinned schemas; omit the source options and --out");
     }
     let selection = Selection::of(input, workspace)?;
-    if Journal::find(dest.folder)?.is_some() {
-        job.lock_and_recover()?;
-    }
     pipeline::fetch_aws(workspace, console, &selection)?;
 
     let key = format!("{input:?}, checkout: {}, without types: {}", job.writes_checkout(), options.without_types);
@@ -280,14 +276,6 @@ impl Job<'_> {
         Ok((accepted, names::digest(self.workspace)?))
     }
 
-    fn lock_and_recover(&self) -> Result<File> {
-        let lock = ownership::lock(self.dest.folder, self.console)?;
-        if swap::recover(self.dest)? {
-            self.console.summary(&format!("{}: completed an interrupted run", self.dest.folder.display()));
-        }
-        Ok(lock)
-    }
-
     /// Writes the outputs. Returns the number of changed files and the folder's lock.
     fn write(
         &self,
@@ -298,7 +286,7 @@ impl Job<'_> {
         let folder = self.dest.folder;
         // Check before creating the lock file, because the folder may not be ours.
         Differences::find(files, folder)?.reject_foreign(folder)?;
-        let lock = self.lock_and_recover()?;
+        let lock = ownership::lock(folder, self.console)?;
         if self.writes_checkout() && names::digest(self.workspace)? != names_digest {
             bail!("{NAMES} was modified concurrently, so nothing was written; run it again");
         }

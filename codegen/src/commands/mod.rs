@@ -33,7 +33,6 @@ mod stack_export;
 mod stamp;
 mod suggest;
 mod summary;
-mod swap;
 mod timing;
 mod unsupported_types;
 mod workspace;

@@ -1,7 +1,7 @@
-//! Compares a run's outputs with the files on disk.
+//! Compares a run's outputs with the files on disk, and replaces those that differ.
 //!
-//! Unchanged files keep their modification time, so that Cargo does not rebuild them. [`super::swap`] replaces the
-//! rest.
+//! Unchanged files keep their modification time, so that Cargo does not rebuild them. An interrupted run is repaired by the
+//! next one, and Git restores the committed files.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -11,15 +11,25 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 use codegen::emit::{LIST, OutputFile};
 
-use super::files::list_folder;
-use super::ownership::{Ownership, STATE};
-use super::swap::{self, Destination, Journal};
+use super::files::{list_folder, remove_file, write_file};
+use super::ownership::Ownership;
+
+/// The `generated` crate ignores the outputs while this one is missing, so that a mix of old and new files never compiles.
+const SEAL: &str = "src/services/mod.rs";
 
 /// Folders of the `generated` crate that are reserved for outputs and bookkeeping files.
 pub const OUTPUT_FOLDERS: [&str; 3] = ["src/services", "src/types", "report"];
 
 /// Version-controlled folders in which a `.tsv` file that is no longer an output is removed.
 const COMMITTED_FOLDERS: [&str; 1] = [super::workspace::INVENTORY];
+
+#[derive(Debug, Clone, Copy)]
+pub struct Destination<'p> {
+    /// The output folder.
+    pub folder: &'p Path,
+    /// The checkout, for files under version control.
+    pub checkout: &'p Path,
+}
 
 /// The differences between the outputs and a folder. Paths are relative to the folder.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -90,20 +100,31 @@ impl Differences {
     pub fn apply(&self, files: &[OutputFile], committed: &Committed<'_>, dest: Destination<'_>) -> Result<()> {
         self.reject_foreign(dest.folder)?;
         let mut stale: Vec<&OutputFile> = self.stale.iter().filter_map(|position| files.get(*position)).collect();
-        // Write the file list first, so that the files after it are known to be generated.
-        stale.sort_by_key(|file| file.path != LIST);
-        let journal = Journal {
-            replace: stale.iter().map(|file| file.path.clone()).collect(),
-            remove: self.orphans.clone(),
-            commit: committed.stale.iter().map(|file| file.path.clone()).collect(),
-            withdraw: committed.orphans.clone(),
-        };
-        if journal.is_empty() {
-            return Ok(());
+        let changed = || stale.iter().map(|file| &file.path).chain(&self.orphans);
+        let affects_build = changed().any(|path| !path.starts_with("report/"));
+        let seal = files.iter().find(|file| affects_build && file.path == SEAL);
+        if seal.is_some() {
+            remove_file(&dest.folder.join(SEAL))?;
         }
-        swap::stage(dest, stale, committed.stale.iter().copied())?;
-        swap::commit(dest, &journal)
+
+        // The old list proves that the orphans are generated, and the new one that the files after it are.
+        self.orphans.iter().try_for_each(|path| remove_file(&dest.folder.join(path)))?;
+        stale.retain(|file| file.path != SEAL);
+        stale.sort_by_key(|file| file.path != LIST);
+        stale.iter().try_for_each(|file| write(dest.folder, file))?;
+
+        committed.stale.iter().try_for_each(|file| write(dest.checkout, file))?;
+        committed.orphans.iter().try_for_each(|path| remove_file(&dest.checkout.join(path)))?;
+        seal.into_iter().try_for_each(|file| write(dest.folder, file))
     }
+}
+
+fn write(folder: &Path, file: &OutputFile) -> Result<()> {
+    let path = folder.join(&file.path);
+    if let Some(parent) = path.parent() {
+        fs::create_dir_all(parent).with_context(|| format!("{}: cannot create", parent.display()))?;
+    }
+    write_file(&path, &file.bytes)
 }
 
 /// Pending changes to version-controlled files. Paths are relative to the checkout.
@@ -140,13 +161,12 @@ impl<'f> Committed<'f> {
     }
 }
 
-/// Lists the output folders' entries relative to `folder`, except for the generator's bookkeeping files.
+/// Lists the output folders' entries relative to `folder`, except for hidden ones, such as the lock and the stamp.
 pub fn files_in_output_folders(folder: &Path) -> Result<Vec<String>> {
     let mut paths = Vec::new();
     for output_folder in OUTPUT_FOLDERS {
-        let names = names_in(&folder.join(output_folder))?.into_iter();
-        paths
-            .extend(names.map(|name| format!("{output_folder}/{name}")).filter(|path| !STATE.contains(&path.as_str())));
+        let names = names_in(&folder.join(output_folder))?.into_iter().filter(|name| !name.starts_with('.'));
+        paths.extend(names.map(|name| format!("{output_folder}/{name}")));
     }
     Ok(paths)
 }
@@ -161,7 +181,6 @@ mod tests {
 
     use codegen::emit::MARKER;
 
-    use super::super::swap::STAGING;
     use super::*;
 
     fn apply(differences: &Differences, files: &[OutputFile], folder: &Path) -> Result<()> {
@@ -192,7 +211,25 @@ mod tests {
         assert_eq!(Differences::find(&files, folder.path()).unwrap(), Differences::default());
         assert_eq!(fs::read_to_string(at("src/lib.rs")).unwrap(), "mine");
         assert_eq!(time_of("src/services/same.rs"), before);
-        assert!(!at("src/services/old.rs").exists() && !at(STAGING).exists());
+        assert!(!at("src/services/old.rs").exists());
+    }
+
+    #[test]
+    fn failed_write_leaves_the_crate_unsealed_until_the_next_run() {
+        let folder = tempfile::tempdir().unwrap();
+        let run = |text: &str, committed: &Committed<'_>| {
+            let files = [SEAL, "src/index.rs"]
+                .map(|path| OutputFile::new(path, format!("{MARKER}{}", if path == SEAL { "" } else { text })));
+            let destination = Destination { folder: folder.path(), checkout: folder.path() };
+            Differences::find(&files, folder.path()).unwrap().apply(&files, committed, destination)
+        };
+        run("old", &Committed::default()).unwrap();
+
+        let unwritable = OutputFile::new("src/index.rs/names.lock", "");
+        run("new", &Committed { stale: vec![&unwritable], orphans: Vec::new() }).unwrap_err();
+        assert!(!folder.path().join(SEAL).exists());
+        run("new", &Committed::default()).unwrap();
+        assert!(folder.path().join(SEAL).exists());
     }
 
     #[test]
@@ -214,7 +251,6 @@ mod tests {
             let named = folder.path().join(path.replace("/deep/mine.rs", "/deep"));
             assert!(error.starts_with(&format!("{}: not written by the generator; ", named.display())), "{error}");
             assert_eq!(fs::read_to_string(&mine).unwrap(), text);
-            assert!(!folder.path().join(STAGING).exists());
         }
     }
 }

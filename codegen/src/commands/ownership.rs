@@ -12,13 +12,9 @@ use anyhow::{Context, Result, bail};
 use codegen::emit::{LIST, MARKER};
 
 use super::console::Console;
-use super::stamp::{STAMP, STAMP_TEMP};
-use super::swap::{JOURNAL, STAGING};
 
 /// The lock file, in a folder that version control ignores.
 pub const LOCK: &str = "report/.lock";
-/// Bookkeeping files, which are neither outputs nor foreign.
-pub const STATE: [&str; 5] = [LOCK, STAGING, JOURNAL, STAMP, STAMP_TEMP];
 /// The file that identifies a generated folder.
 const INDEX: &str = "src/index.rs";
 

@@ -1,6 +1,6 @@
 //! `generate --schemas`: moves the pins to another version.
 //!
-//! The new packages and lock file wait in a scratch folder. The lock file then joins the outputs' atomic swap, so a
+//! The new packages and lock file wait in a scratch folder. The lock file is then written after the outputs, so a
 //! failed or interrupted refresh never leaves new pins with old outputs.
 
 use std::fs;
@@ -14,7 +14,7 @@ use super::console::Console;
 use super::files::{optional, remove_folder};
 use super::generate::{self, Options};
 use super::workspace::Workspace;
-use super::{InputArgs, accepted, swap};
+use super::{InputArgs, accepted, files};
 
 pub fn refresh(
     workspace: &Workspace,
@@ -42,7 +42,7 @@ fn stage(candidate: &Workspace, console: &Console, current: &Lock, version: &Ver
     let lock = resolve(current, version, &candidate.download());
     spinner.finish_and_clear();
     let lock = lock.context("the pins are unchanged")?;
-    swap::write_file(&candidate.lock(), (serde_json::to_string_pretty(&lock)? + "\n").as_bytes())?;
+    files::write_file(&candidate.lock(), (serde_json::to_string_pretty(&lock)? + "\n").as_bytes())?;
     Ok(lock)
 }
 

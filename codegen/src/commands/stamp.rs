@@ -18,7 +18,6 @@ use super::summary::Summary;
 
 /// Path of the stamp in an output folder.
 pub const STAMP: &str = "report/.stamp";
-pub const STAMP_TEMP: &str = "report/.stamp.next";
 /// Stamps of other versions are ignored.
 const FORMAT: u32 = 1;
 
@@ -62,7 +61,7 @@ impl Stamp {
     /// Writes the stamp if it changed.
     pub fn write(&self, folder: &Path) -> Result<()> {
         let text = serde_json::to_vec(self).context("failed to serialize the stamp")?;
-        super::swap::write_file(&folder.join(STAMP), &text)
+        super::files::write_file(&folder.join(STAMP), &text)
     }
 }
 

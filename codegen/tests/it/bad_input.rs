@@ -142,7 +142,6 @@ fn unusable_source_preserves_outputs() {
         let (success, error) = generate(checkout.path(), source);
         assert!(!success && error.starts_with(message), "{source}: {error}");
         assert_eq!(fs::read(at("generated/src/index.rs")).unwrap(), before);
-        assert!(!at("generated/report/.next").exists() && !at("generated/report/.journal").exists());
     }
 }
 

@@ -10,6 +10,7 @@ use std::process::{Command, Stdio};
 use checkout::{PROGRAM, checkout, run, schema, write};
 
 const SOURCE: [&str; 2] = ["--source", "schemas"];
+const SEAL: &str = "src/services/mod.rs";
 const KILLS: usize = 12;
 
 /// Reads all outputs except bookkeeping files.
@@ -41,33 +42,29 @@ fn leftover_temporary_files_are_ignored() {
     let folder = checkout.path().join("generated");
     assert!(run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]).0);
     let wanted = outputs(&folder);
-    write(&folder.join("report/.stamp.next"), b"{");
-    write(&folder.join("report/.next/src/services/some.rs"), b"// half");
+    write(&folder.join("report/.tmpStamp"), b"{");
+    write(&folder.join("src/services/.tmpSome"), b"// half");
     assert!(run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]).0);
     schemas(checkout.path(), "One");
     let (success, _, error) = run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
     assert!(success, "{error}");
-    assert!(outputs(&folder) != wanted && !folder.join("report/.stamp.next").exists());
+    assert!(outputs(&folder) != wanted);
     assert!(run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]).0);
 }
 
 #[test]
-fn pending_journal_is_replayed_first() {
+fn unsealed_outputs_are_reported_and_written_again() {
     let checkout = checkout();
     let folder = checkout.path().join("generated");
     let generate = || run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
     assert!(generate().0);
     let wanted = outputs(&folder);
-    // Simulate the state after the first step.
-    let journal = br#"{"replace": ["src/services/some.rs"], "remove": [], "commit": []}"#;
-    write(&folder.join("report/.next/src/services/some.rs"), b"// half");
-    fs::rename(folder.join("src/services/mod.rs"), folder.join("report/.next/.seal")).unwrap();
-    write(&folder.join("report/.journal"), journal);
+    fs::remove_file(folder.join(SEAL)).unwrap();
 
     let (success, _, error) = run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]);
-    assert!(!success && error.contains("an interrupted run left 1 file to be replaced"), "{error}");
+    assert!(!success && error.contains(SEAL), "{error}");
     let (success, _, error) = generate();
-    assert!(success && error.starts_with("generated: completed an interrupted run\n"), "{error}");
+    assert!(success, "{error}");
     assert!(outputs(&folder) == wanted);
     assert!(run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]).0);
 }
@@ -101,25 +98,20 @@ mod slow {
                 .stderr(Stdio::null())
                 .spawn()
                 .unwrap();
-            // Wait for staging to start, then spin for a random time.
-            let staging = folder.join("report/.next");
-            while !staging.exists() && process.try_wait().unwrap().is_none() {
+            // Wait for the writes to start, then spin for a random time.
+            let seal = folder.join(SEAL);
+            while seal.exists() && process.try_wait().unwrap().is_none() {
                 std::thread::yield_now();
             }
             for _ in 0..random() % 600 {
-                let _ = fs::metadata(&staging);
+                let _ = fs::metadata(&seal);
             }
             process.kill().unwrap();
             process.wait().unwrap();
 
-            if folder.join("report/.journal").exists() {
+            if !seal.exists() {
                 let (success, _, error) = run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]);
-                assert!(!success, "{error}");
-                assert!(error.starts_with("error: generated: an interrupted run left "), "{error}");
-                assert!(
-                    error.ends_with("; run `pulumi-gen-aws-native generate --source schemas` to finish it\n"),
-                    "{error}"
-                );
+                assert!(!success && error.contains("`pulumi-gen-aws-native generate --source schemas`"), "{error}");
             } else {
                 let left = outputs(&folder);
                 assert!(left == sets[old] || left == sets[new], "kill {kill}: neither the old set nor the new one");
@@ -127,7 +119,6 @@ mod slow {
             let (success, _, error) = generate();
             assert!(success, "{error}");
             assert!(outputs(&folder) == sets[new], "kill {kill}: not healed");
-            assert!(!staging.exists() && !folder.join("report/.journal").exists());
         }
     }
 }

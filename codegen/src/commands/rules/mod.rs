@@ -95,7 +95,7 @@ impl Rules {
             return Ok(vec!["all rules are absent, because only the pinned package has them".to_owned()]);
         };
         let mut before = BTreeMap::new();
-        for (line, number) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
+        for (line, number) in text.lines().zip(1..) {
             match line.split_once('\t') {
                 Some((name, state)) => before.extend([(name, state)]),
                 None if line.is_empty() || line.starts_with('#') => {}

@@ -76,7 +76,7 @@ impl Behavior {
     ///
     /// Fails on malformed JSON or an unknown format version.
     pub fn parse(text: &str) -> serde_json::Result<Self> {
-        let behavior: Self = serde_json::from_str(text.trim_start_matches('\u{feff}'))?;
+        let behavior: Self = serde_json::from_str(text)?;
         match behavior.format {
             FORMAT => Ok(behavior),
             other => Err(serde_json::Error::custom(format!("expected format {FORMAT}, found {other}"))),
@@ -119,7 +119,7 @@ mod tests {
 
     #[test]
     fn format_1_round_trips() {
-        let behavior = Behavior::parse(&format!("\u{feff}{}", FORMAT_1.replace('\n', "\r\n"))).unwrap();
+        let behavior = Behavior::parse(&FORMAT_1.replace('\n', "\r\n")).unwrap();
         assert_eq!(serde_json::to_value(behavior).unwrap(), FORMAT_1.parse::<serde_json::Value>().unwrap());
     }
 

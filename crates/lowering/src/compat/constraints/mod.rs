@@ -122,7 +122,7 @@ impl Constraints {
     ///
     /// The number of the first malformed line, and its problem.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let mut lines = text.trim_start_matches('\u{feff}').lines().map(str::trim_end).zip(1..);
+        let mut lines = text.lines().map(str::trim_end).zip(1..);
         if lines.next().is_none_or(|(line, _)| line != HEADER && line != HEADER.replace('2', "1")) {
             return Err("1: expected the header of format 1 or 2".to_owned());
         }
@@ -177,7 +177,7 @@ mod tests {
         let text = format!(
             "{HEADER}\naws-native:zoo:Cage\n\t.\tdigest=0a\n\tCageLock.id\tdefault=\"a=b\"\tpattern=\"^a\\t \"\trequired\n"
         );
-        let saved = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+        let saved = text.replace('\n', "\r\n");
         assert_eq!(Constraints::parse(&saved).unwrap().to_string(), text);
         assert!(Constraints::parse(&text.replace("Format 2", "Format 3")).unwrap_err().starts_with("1: "));
         assert!(Constraints::parse(&format!("{text}<<<<<<< HEAD\n")).unwrap_err().starts_with("5: "));
