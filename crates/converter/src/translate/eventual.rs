@@ -138,8 +138,8 @@ pub(super) struct Sources<'s> {
     conditions: Conditions<'s>,
     /// The resources that a secret reaches.
     tainted: HashSet<&'s str>,
-    /// The resources whose attributes can be any text.
-    free_form: HashSet<&'s str>,
+    /// The type of each resource whose attributes AWS defines.
+    types: HashMap<&'s str, &'s str>,
 }
 
 impl<'s> Sources<'s> {
@@ -149,10 +149,10 @@ impl<'s> Sources<'s> {
         let secrets = parameters.iter().filter(|it| it.is_secret || it.has_dynamic_default());
         let secrets = secrets.map(|it| (it.name.as_str(), Eventual::MaybeSecret));
         let parameters = conditions.parameters.clone().into_iter().chain(secrets).collect();
-        let free_form = resources.iter().filter(|it| it.is_custom() || it.is_nested_stack());
-        let free_form = free_form.map(|it| it.name.as_str()).collect();
+        let native = resources.iter().filter(|it| !it.is_custom() && !it.is_nested_stack());
+        let types = native.map(|it| (it.name.as_str(), it.type_name.as_str())).collect();
 
-        let mut sources = Self { parameters, conditions, tainted: HashSet::new(), free_form };
+        let mut sources = Self { parameters, conditions, tainted: HashSet::new(), types };
         // Resources follow their dependencies, so one pass finds those that a secret reaches through others.
         for resource in resources {
             if resource.is_custom()
@@ -187,7 +187,7 @@ impl<'s> Sources<'s> {
             ExprKind::Ref(_) | ExprKind::ImportValue(_) => true,
             ExprKind::Pseudo(pseudo) => super::settings::function(*pseudo).is_some(),
             ExprKind::Attribute(name, attribute) => {
-                !self.free_form.contains(name.as_str()) && ["Arn", "Id"].iter().any(|it| attribute.ends_with(it))
+                self.types.get(name.as_str()).is_some_and(|type_name| is_own_identifier(type_name, attribute))
             }
             ExprKind::Parameter(name) => self.conditions.filled.contains(name.as_str()),
             ExprKind::Concat(parts) => parts.iter().any(|part| self.is_never_empty(part)),
@@ -195,6 +195,13 @@ impl<'s> Sources<'s> {
             _ => value.constant().is_some_and(|text| !text.is_empty()),
         }
     }
+}
+
+/// Whether the attribute identifies the resource itself, as `GroupId` does a `SecurityGroup`. AWS may return `""` for the
+/// id or ARN of something else.
+fn is_own_identifier(type_name: &str, attribute: &str) -> bool {
+    let owner = attribute.strip_suffix("Arn").or_else(|| attribute.strip_suffix("Id"));
+    owner.is_some_and(|owner| type_name.to_lowercase().ends_with(&owner.to_lowercase()))
 }
 
 fn highest(value: &Expr, classify: &dyn Fn(&ExprKind) -> Option<Eventual>) -> Option<Eventual> {

@@ -2,7 +2,7 @@
 
 use super::*;
 
-const SETTING: &str = "Setting: {Type: 'AWS::SSM::Parameter', Properties: {Type: String, Value: prod}}";
+const SETTING: &str = "Setting: {Type: 'AWS::SSM::Parameter', Properties: {Type: String, Value: prod}}, Nat: {Type: 'AWS::EC2::NatGateway'}";
 const IS_PROD: &str = "!Equals [!Ref Mode, prod]";
 const HAS_MODE: &str = "!Not [!Equals [!Ref Mode, '']]";
 const CONDITIONAL: &str = "Queue: {Type: 'AWS::SQS::Queue', Condition: Holds}";
@@ -56,6 +56,8 @@ fn resource_under_such_a_condition_stops_the_program_unless_it_is_deployed() {
 fn test_for_an_empty_value_is_folded_only_if_no_instance_can_pass_one() {
     let child = child("c.yaml", HAS_MODE, CONDITIONAL);
     assert_has(&component(&["!Ref Setting", "fixed", "!Sub 'a${Setting.Value}'"], &child), &["holds = true"]);
+    assert_has(&component(&["!GetAtt Nat.NatGatewayId"], &child), &["holds = true"]);
+    assert_has(&component(&["!GetAtt Nat.RouteTableId"], &child), &[STOP]);
     assert_has(&component(&["!Ref Setting", "''"], &child), &[STOP]);
     assert_has(&component(&["!GetAtt Setting.Value"], &child), &[STOP]);
 }
