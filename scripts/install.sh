@@ -1,5 +1,7 @@
 #!/usr/bin/env bash
-# Installs the release plugin into the Pulumi home, under every version in the changelog, for the programs that request one.
+# Installs the release plugin into the Pulumi home, under every version up to its own, for the programs that request one.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-sed -n 's/^## \([0-9][^ ]*\).*/--as=\1/p' CHANGELOG.md | xargs bin/pulumi-resource-aws-native install
+plugin=bin/pulumi-resource-aws-native
+read -r _ version _ < <("$plugin" --version)
+{ seq -f '--as=1.85.%.0f' "${version##*.}" -1 1000 && echo --as=1.85.0; } | xargs "$plugin" install

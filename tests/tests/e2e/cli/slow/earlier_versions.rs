@@ -7,7 +7,7 @@ use super::*;
 /// Runs the script of `make install` in a checkout whose `bin` folder has the development build.
 fn install(sandbox: &Sandbox) {
     let checkout = tempfile::tempdir().unwrap();
-    for path in ["CHANGELOG.md", "scripts/install.sh", &format!("bin/{PLUGIN}")] {
+    for path in ["scripts/install.sh", &format!("bin/{PLUGIN}")] {
         let target = if path.starts_with("bin/") { built(PLUGIN).unwrap() } else { repository().join(path) };
         let link = checkout.path().join(path);
         fs::create_dir_all(link.parent().unwrap()).unwrap();
