@@ -243,9 +243,6 @@ impl Job<'_> {
         if is_gated && !run.output.unused.is_empty() {
             return reject("cf-schemas/semantics has unused entries".to_owned(), "--strict");
         }
-        if is_gated && run.unreachable_inputs > 0 {
-            return reject(format!("the SDK types lack {}", counted(run.unreachable_inputs, "input")), "--strict");
-        }
         if is_gated && !fidelity.new.is_empty() {
             return reject(format!("the SDK types cannot hold {}", counted(fidelity.new.len(), "value")), "--strict");
         }

@@ -47,7 +47,6 @@ pub struct Run {
     /// The loaded overlays, except those whose patch failed.
     pub overlays: Overlays,
     pub failed_overlays: usize,
-    pub unreachable_inputs: usize,
     /// The accepted inventory that the run preserved.
     pub accepted: Option<inventory::Text>,
 }
@@ -221,10 +220,6 @@ fn run_stages(
     if args.is_pinned_package() {
         remarks.extend(output.unused.iter().map(|unused| format!("warning: {unused}")));
     }
-    let unreachable = output.unreachable_inputs();
-    remarks.extend(unreachable.iter().map(|path| {
-        format!("warning: the SDK types cannot express the input {path}; give its object a definition in an overlay")
-    }));
 
     let overlays = overlays.without_failed(&schemas.stale_overlays);
     let behavior =
@@ -239,7 +234,6 @@ fn run_stages(
     remarks.append(&mut rules.warnings);
 
     let failed_overlays = schemas.stale_overlays.len();
-    let unreachable_inputs = unreachable.len();
     Ok(Run {
         remarks,
         output,
@@ -249,7 +243,6 @@ fn run_stages(
         added,
         overlays,
         failed_overlays,
-        unreachable_inputs,
         accepted,
     })
 }

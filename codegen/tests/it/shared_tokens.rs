@@ -27,23 +27,20 @@ fn shared_type_has_the_properties_of_all_its_users() {
         resource("Bee", options(json!({"Age": integer, "Wings": integer}), json!(["Age"]))),
         resource("Cat", options(json!({"Age": integer, "Lives": integer}), json!(["Age", "Lives"]))),
     ];
-    let output = with_baseline(documents.clone());
+    let output = with_baseline(documents);
     let expected = ["age! integer", "lives integer", "nest ref OptsPropertiesNestProperties", "wings integer"];
     assert_eq!(members(&output, "OptsProperties"), expected);
     assert_eq!(view(&output, "AWS::Zoo::Bee").types[0].properties.len(), 2);
-    assert_eq!(output.unreachable_inputs(), [""; 0]);
-    assert_eq!(run(documents).unreachable_inputs(), ["aws-native:zoo:Ant.opts.nest", "aws-native:zoo:Bee.opts.wings"]);
 }
 
 #[test]
-fn conflicting_property_of_a_shared_type_is_reported_and_still_generated() {
+fn conflicting_property_of_a_shared_type_is_still_generated() {
     let options = |size: Value| json!({"Opts": {"properties": {"Size": size}}});
     let output = with_baseline([
         resource("Ant", options(json!({"type": "array", "items": {"type": "string"}}))),
         resource("Bee", options(json!({"type": "integer"}))),
     ]);
     assert_eq!(output.resources.len(), 2);
-    assert_eq!(output.unreachable_inputs(), ["aws-native:zoo:Ant.opts.size"]);
 }
 
 #[test]

@@ -193,3 +193,27 @@ fn malformed_limits_name_their_line() {
         assert!(error.starts_with(LIMITS) && error.contains(expected), "{error}");
     }
 }
+
+#[test]
+fn shared_type_that_does_not_fit_one_of_its_resources_is_a_gap() {
+    let (integer, list) = (json!({"type": "integer"}), json!({"type": "array", "items": {"type": "string"}}));
+    let gaps_of = |ant: Value, bee: Value, baseline| {
+        let schema = |name: &str, properties: Value| {
+            let options = json!({"Opts": {"type": "object", "properties": properties}});
+            let type_name = format!("AWS::Zoo::{name}");
+            let handlers = json!({"create": {}, "read": {}, "update": {}, "delete": {}});
+            (type_name.clone(), json!({"typeName": type_name, "properties": options, "handlers": handlers}))
+        };
+        let schemas = [schema("Ant", ant), schema("Bee", bee)];
+        let sources = schemas.iter().map(|(name, schema)| Source::from_document(name, schema.clone())).collect();
+        let output = codegen::generate(Input { baseline, ..Input::new(sources) });
+        let texts = std::collections::BTreeMap::from(schemas.map(|(name, schema)| (name, schema.to_string())));
+        let gaps = compare::gaps(&output, |name| texts.get(name).map(String::as_str));
+        Vec::from_iter(gaps.into_iter().map(|gap| gap.kind))
+    };
+    let baseline = codegen::compat::baseline::Baseline::default();
+    let (legs, wings) = (json!({"Legs": integer}), json!({"Wings": integer}));
+    assert_eq!(gaps_of(legs.clone(), wings.clone(), Some(&baseline)), []);
+    assert_eq!(gaps_of(legs, wings, None), [Kind::MissingMember]);
+    assert_eq!(gaps_of(json!({"Size": list}), json!({"Size": integer}), Some(&baseline)), [Kind::MissingType]);
+}

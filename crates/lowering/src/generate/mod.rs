@@ -158,13 +158,6 @@ pub struct Output {
     pub names: Option<NameLock>,
 }
 
-impl Output {
-    /// The inputs that the provider accepts but the package schema lacks or types differently, as `TOKEN.PATH`.
-    pub fn unreachable_inputs(&self) -> Vec<String> {
-        shared_types::unreachable_inputs(&self.package, &self.resources)
-    }
-}
-
 /// Generates the package.
 ///
 /// Schemas are processed in type name order, because a later resource can overwrite an earlier one's object type.
