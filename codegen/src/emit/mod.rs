@@ -2,11 +2,11 @@
 //!
 //! Output is deterministic and stays in memory; `codegen/src/commands/output.rs` writes it.
 
-pub mod index;
+pub(crate) mod index;
 pub mod names;
 pub mod regions;
 pub mod report;
-pub mod services;
+pub(crate) mod services;
 pub mod typed;
 mod work_queue;
 
@@ -160,7 +160,7 @@ pub fn emit(input: Input<'_>, schemas: impl Iterator<Item = SchemaText> + Send) 
 /// # Errors
 ///
 /// [`EmitError`] names the offending resource, if there is one.
-pub fn emit_around(
+pub(crate) fn emit_around(
     input: Input<'_>,
     schemas: impl Iterator<Item = SchemaText> + Send,
     around: Around<'_>,

@@ -11,11 +11,11 @@ use lowering::package::rust_names::rust_names;
 #[derive(Debug, Clone)]
 pub struct Entry<'a> {
     /// Its metadata.
-    pub resource: &'a model::Resource,
+    pub(crate) resource: &'a model::Resource,
     /// Rust module and file name, derived from the service.
-    pub module: String,
+    pub(crate) module: String,
     /// Name of the static.
-    pub name: String,
+    pub(crate) name: String,
 }
 
 /// Returns the resources with their Rust names, sorted by token.

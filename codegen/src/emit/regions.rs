@@ -14,7 +14,7 @@ use lowering::source::availability::Availability;
 /// # Errors
 ///
 /// [`EmitError::TooManyResources`].
-pub fn emit(entries: &[Entry<'_>], availability: &Availability) -> Result<OutputFile, EmitError> {
+pub(crate) fn emit(entries: &[Entry<'_>], availability: &Availability) -> Result<OutputFile, EmitError> {
     let names = availability.regions();
     let offered = entries.iter().map(|entry| availability.offered(&entry.resource.cfn_type));
     let packed = regions::pack(names.len(), offered).ok_or(EmitError::TooManyResources { count: entries.len() })?;

@@ -5,13 +5,13 @@ use std::fmt::Write as _;
 use serde::Serialize;
 
 use super::{EmitError, OutputFile};
-use lowering::compat::changes::{Changes, Review};
+use lowering::compat::changes::Review;
 use lowering::docs::coverage::Coverage;
 use lowering::generate::report::Report;
 use lowering::source::merge::MergeReport;
 use lowering::source::skip::Skip;
 
-pub use lowering::source::skip::name;
+use lowering::source::skip::name;
 
 /// An entry of `skips.json`.
 #[derive(Serialize)]
@@ -33,7 +33,7 @@ struct SkipEntry<'a> {
 /// # Errors
 ///
 /// [`EmitError::Json`] if serialization fails.
-pub fn emit(report: &Report, skips: &[Skip]) -> Result<Vec<OutputFile>, EmitError> {
+pub(crate) fn emit(report: &Report, skips: &[Skip]) -> Result<Vec<OutputFile>, EmitError> {
     let skips: Vec<SkipEntry<'_>> = skips
         .iter()
         .map(|skip| {
@@ -58,15 +58,6 @@ pub fn emit(report: &Report, skips: &[Skip]) -> Result<Vec<OutputFile>, EmitErro
         files.push(json_file("report/regions.json", merge)?);
     }
     Ok(files)
-}
-
-/// Renders `report/changes.*`. `None` means that there is no baseline.
-///
-/// # Errors
-///
-/// [`EmitError::Json`] if serialization fails.
-pub fn changes(changes: Option<&Changes>) -> Result<Vec<OutputFile>, EmitError> {
-    review(changes.map(|changes| Review::new(changes.clone(), &Default::default())).as_ref())
 }
 
 /// Like [`changes`], for a review that may include behavior changes.

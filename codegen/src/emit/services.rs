@@ -16,7 +16,7 @@ const WORDS_PER_LINE: usize = 10;
 /// # Errors
 ///
 /// [`EmitError::Encode`] names the resource that cannot be packed.
-pub fn emit(entries: &[Entry<'_>]) -> Result<Vec<OutputFile>, EmitError> {
+pub(crate) fn emit(entries: &[Entry<'_>]) -> Result<Vec<OutputFile>, EmitError> {
     let services: Vec<&[Entry<'_>]> = entries.chunk_by(|one, other| one.module == other.module).collect();
     let files = services.iter().map(|service| emit_service(service));
     std::iter::once(Ok(emit_modules(&services))).chain(files).collect()

@@ -13,7 +13,7 @@ pub struct Mark {
     /// Whether the flag is set.
     pub holds: bool,
     /// The reason.
-    pub reason: String,
+    pub(crate) reason: String,
     /// JSON pointer of the deciding schema entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pointer: Option<String>,

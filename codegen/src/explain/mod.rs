@@ -24,10 +24,10 @@ use subject::Subject;
 #[serde(rename_all = "camelCase")]
 pub struct Explanation {
     /// A token, `TOKEN.property`, `ENUM.Member`, or a type and a pointer.
-    pub subject: String,
+    pub(crate) subject: String,
     /// `resource`, `getter`, `property`, `object type`, `enum type`, `enum member`, `schema node`, or, if hand-written,
     /// `resource or function`.
-    pub kind: &'static str,
+    pub(crate) kind: &'static str,
     /// Its CloudFormation name: a type, a property, a value.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cfn_name: Option<String>,
@@ -53,13 +53,13 @@ pub struct Explanation {
     pub marks: Vec<Mark>,
     /// Its properties or enum members.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub members: Vec<String>,
+    pub(crate) members: Vec<String>,
     /// The resource types other than `cfn_type` that share the nested type.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub shared_with: Vec<String>,
+    pub(crate) shared_with: Vec<String>,
     /// Additional notes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub remarks: Vec<String>,
+    pub(crate) remarks: Vec<String>,
     /// The overlay operations that affect it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub corrections: Vec<ExplainedCorrection>,
@@ -69,7 +69,7 @@ pub struct Explanation {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ExplainedStep {
     /// Zero-based nesting depth.
-    pub depth: usize,
+    pub(crate) depth: usize,
     /// JSON pointer of the node.
     pub pointer: String,
     /// The rules applied.
@@ -83,13 +83,13 @@ pub struct ExplainedStep {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ExplainedCorrection {
     /// The overlay's file, line and column.
-    pub place: String,
+    pub(crate) place: String,
     /// The operation and its path.
     pub operation: String,
     /// The overlay's reason.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Link to supporting documentation.
-    pub link: String,
+    pub(crate) link: String,
 }
 
 /// Explains a token or CloudFormation type, optionally followed by `.a.b` or `/properties/A`, ignoring case. The prefix

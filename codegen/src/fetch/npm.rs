@@ -28,7 +28,7 @@ const MAX_BYTES: u64 = 256 * 1024 * 1024;
 #[serde(deny_unknown_fields)]
 pub struct NpmPackage {
     /// The package registry.
-    pub registry: NpmRegistry,
+    pub(crate) registry: NpmRegistry,
     /// Name of the package.
     pub package: String,
     /// Its version.
@@ -36,13 +36,13 @@ pub struct NpmPackage {
     /// The file in the package that is read.
     pub file: String,
     /// The npm integrity string: `sha512-` and the hash in base64.
-    pub integrity: String,
+    pub(crate) integrity: String,
 }
 
 /// A documentation package registry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
-pub enum NpmRegistry {
+pub(crate) enum NpmRegistry {
     /// The registry that npm is configured to use.
     Npm,
 }

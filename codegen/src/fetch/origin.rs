@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use lowering::source::availability::is_region_name;
 
 /// The keyword for AWS's archives. A folder of that name is written `./aws`.
-pub const AWS: &str = "aws";
+pub(crate) const AWS: &str = "aws";
 
 /// A parsed `--source` argument.
 #[derive(Debug, Clone, PartialEq, Eq)]

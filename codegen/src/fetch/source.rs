@@ -13,9 +13,9 @@ use zip::ZipArchive;
 use super::FetchError;
 
 /// Over twenty times the size of the largest published schema.
-pub const MAX_FILE_BYTES: u64 = 16 << 20;
+pub(crate) const MAX_FILE_BYTES: u64 = 16 << 20;
 /// Limits the bytes unpacked from one archive. Over fifty times the size of all pinned schemas.
-pub const MAX_ARCHIVE_BYTES: u64 = 1 << 30;
+pub(crate) const MAX_ARCHIVE_BYTES: u64 = 1 << 30;
 
 /// A schema file, not yet read.
 #[derive(Debug, Clone)]

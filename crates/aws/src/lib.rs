@@ -23,7 +23,7 @@ pub mod identity;
 mod inventory;
 pub mod journal;
 pub mod partition;
-pub mod rate_limit;
+mod rate_limit;
 pub mod records;
 mod service_table;
 pub mod services;

@@ -5,7 +5,7 @@
 pub struct Partition {
     pub name: &'static str,
     pub dns_suffix: &'static str,
-    pub dual_stack_dns_suffix: &'static str,
+    pub(crate) dual_stack_dns_suffix: &'static str,
 }
 
 /// Partitions by region prefix. The AWS SDK has the same data but does not export it; a test compares the domains.

@@ -24,8 +24,8 @@ pub(super) enum Service {
 /// The endpoint variant that the environment or the profile selects.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Variant {
-    pub fips: bool,
-    pub dual_stack: bool,
+    pub(crate) fips: bool,
+    pub(crate) dual_stack: bool,
 }
 
 /// The way in which a service's hosts depart from `NAME[-fips].REGION.DOMAIN`.

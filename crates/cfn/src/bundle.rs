@@ -12,7 +12,7 @@ use serde_json::Value;
 
 /// Target size of an uncompressed frame: large enough to compress well, small enough to read a schema in under a
 /// millisecond.
-pub const FRAME_BYTES: usize = 256 << 10;
+pub(crate) const FRAME_BYTES: usize = 256 << 10;
 
 /// zstd's magic number of a skippable frame.
 const SKIPPABLE: [u8; 4] = 0x184D_2A50_u32.to_le_bytes();

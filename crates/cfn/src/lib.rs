@@ -11,7 +11,7 @@
 //! | `bundle` | a compressed archive of schemas |
 
 pub mod bundle;
-pub mod error;
+mod error;
 pub mod java_pattern;
 pub mod json;
 pub mod list_inputs;
@@ -20,7 +20,7 @@ pub mod path;
 pub mod pattern;
 pub mod schema;
 pub mod shared_list;
-pub mod type_name;
+mod type_name;
 
 mod location;
 

@@ -90,7 +90,7 @@ pub fn to_cfn(sdk_name: &str) -> String {
 }
 
 /// Converts an enum value to PascalCase, dropping punctuation: `us-east-1` becomes `UsEast1`.
-pub fn upper_camel(value: &str) -> String {
+pub(crate) fn upper_camel(value: &str) -> String {
     let lowered;
     let value = if value.to_uppercase() == value {
         lowered = value.to_lowercase();

@@ -64,14 +64,6 @@ impl PropertyPath {
         self.segments.first().and_then(Segment::name)
     }
 
-    /// The name of the property when the path ends at top level.
-    pub fn top_level(&self) -> Option<&str> {
-        match self.segments.as_slice() {
-            [Segment::Name(name)] => Some(name),
-            _ => None,
-        }
-    }
-
     /// The original pointer without a leading `/properties/`.
     pub fn stripped(&self) -> &str {
         strip(&self.pointer)
@@ -180,6 +172,6 @@ mod tests {
         assert!(rules.contains(rules.segments()));
         assert!(!rules.contains(PropertyPath::parse("/properties/Rules").segments()));
         assert_eq!(rules.to_string(), "/properties/Rules/*");
-        assert_eq!((rules.head(), rules.top_level()), (Some("Rules"), None));
+        assert_eq!(rules.head(), Some("Rules"));
     }
 }

@@ -9,7 +9,7 @@ thread_local! {
 }
 
 /// Runs `code` and returns `None` if it panics. The panic hook does not report such a panic as a bug.
-pub fn caught<T>(code: impl FnOnce() -> T) -> Option<T> {
+pub(crate) fn caught<T>(code: impl FnOnce() -> T) -> Option<T> {
     let was_catching = IS_CATCHING.replace(true);
     let result = catch_unwind(AssertUnwindSafe(code));
     IS_CATCHING.set(was_catching);

@@ -10,73 +10,73 @@ pub const INPUTS: &str = "__inputs";
 pub const IMPORTED: &str = "__imported";
 
 /// Marks a checkpoint that an import read from AWS, until an update replaces it with a program's inputs.
-pub const UNCLAIMED: &str = "__unclaimed";
+pub(crate) const UNCLAIMED: &str = "__unclaimed";
 
 /// The inputs whose write-only values may differ from the checkpoint, until an update has sent them.
-pub const UNSENT: &str = "__unsent";
+pub(crate) const UNSENT: &str = "__unsent";
 
 /// The program's version of the inputs in which a refresh has stored a change beside a write-only secret.
-pub const ORIGINALS: &str = "__originals";
+pub(crate) const ORIGINALS: &str = "__originals";
 
 /// The inputs in which the last program had a secret, although a refresh has removed it from the checkpoint.
-pub const GUARDED: &str = "__guarded";
+pub(crate) const GUARDED: &str = "__guarded";
 
 /// The note of a refresh about the changes that only a plain refresh accepts.
-pub const DRIFT: &str = "__drift";
+pub(crate) const DRIFT: &str = "__drift";
 
 /// Starts a key in the engine's inputs, which ends in the number of items that a program has in its shared lists.
-pub const LISTED: &str = "__listed";
+pub(crate) const LISTED: &str = "__listed";
 
 /// The key of the record of [`crate::state::last_write`].
-pub const LAST_WRITE: &str = "__lastWrite";
+pub(crate) const LAST_WRITE: &str = "__lastWrite";
 
 /// The key of the values that a read should return although the outputs lack them.
-pub const EXPECTED: &str = "__expected";
+pub(crate) const EXPECTED: &str = "__expected";
 
 /// The key of the paths whose values AWS ignored in one of our writes.
-pub const IGNORED: &str = "__ignored";
+pub(crate) const IGNORED: &str = "__ignored";
 
 /// Marks a checkpoint whose immutable values a program wrote. A refresh by an earlier provider overwrote them.
-pub const WRITTEN: &str = "__written";
+pub(crate) const WRITTEN: &str = "__written";
 
 /// The key of the record of [`crate::state::origins`].
-pub const FOREIGN: &str = "__foreign";
+pub(crate) const FOREIGN: &str = "__foreign";
 
 /// The key of a write that failed or whose outcome is unknown.
-pub const PENDING: &str = "__pending";
+pub(crate) const PENDING: &str = "__pending";
 
 /// The key of the time of a create or import whose identifier another state may have.
-pub const CREATED: &str = "__created";
+pub(crate) const CREATED: &str = "__created";
 
 /// The keys of the default tags that a resource with immutable tags was created with.
-pub const DEFAULT_TAGS: &str = "__defaultTags";
+pub(crate) const DEFAULT_TAGS: &str = "__defaultTags";
 
 /// The key of the record of [`crate::state::shared_lists`].
-pub const SHARED: &str = "__shared";
+pub(crate) const SHARED: &str = "__shared";
 
 /// The region in which a regional resource exists.
-pub const REGION: &str = "__region";
+pub(crate) const REGION: &str = "__region";
 
 /// A digest of the project's and the stack's name when the resource was first seen in its provider's region.
-pub const STACK: &str = "__stack";
+pub(crate) const STACK: &str = "__stack";
 
 /// The account whose credentials manage the resource.
-pub const ACCOUNT: &str = "__account";
+pub(crate) const ACCOUNT: &str = "__account";
 
 /// The states that this one replaced, while a revert may need them.
-pub const PREVIOUS: &str = "__previous";
+pub(crate) const PREVIOUS: &str = "__previous";
 
 /// The consents that were meant for an earlier record with the same inputs.
-pub const SPENT: &str = "__spent";
+pub(crate) const SPENT: &str = "__spent";
 
 /// The `forceDestroy` of a bucket, if a successful write has recorded it as true.
-pub const FORCE_DESTROY: &str = "__forceDestroy";
+pub(crate) const FORCE_DESTROY: &str = "__forceDestroy";
 
 /// Marks an import whose inputs in the engine had [`UNCLAIMED`], which only a program's inputs can have replaced.
-pub const MARKED: &str = "__marked";
+pub(crate) const MARKED: &str = "__marked";
 
 /// The paths of an adopted resource's inputs whose values the first program supplies.
-pub const ASSUMED: &str = "__assumed";
+pub(crate) const ASSUMED: &str = "__assumed";
 
 /// The inputs of the physical resources that updates of a custom resource replaced, by physical id, until their deletion.
 pub const REPLACED: &str = "__replaced";

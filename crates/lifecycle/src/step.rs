@@ -41,10 +41,10 @@ pub struct Step {
     /// The name that the latest Check returned.
     pub name: Option<CheckedName>,
     /// Whether the latest Diff carried a resource that no read has found.
-    pub is_missing: bool,
+    pub(crate) is_missing: bool,
     /// Between a refresh's Read and its Diff, by id: the inputs with the drift of the stored outputs and of the new read.
     /// That Diff gets only the new outputs.
-    pub drift: HashMap<String, [Map; 2]>,
+    pub(crate) drift: HashMap<String, [Map; 2]>,
     /// Between a refresh's Read of a failed create and the Create of a forced replacement, which has no Diff: the resources
     /// that the failed one has replaced.
     pub originals: Vec<Predecessor>,
@@ -274,7 +274,7 @@ impl Steps {
         self.table().namesakes.extend(name(resource, inputs).map(|name| (name, namesake)));
     }
 
-    pub fn namesake(&self, resource: Resource, inputs: &Map) -> Option<Namesake> {
+    pub(crate) fn namesake(&self, resource: Resource, inputs: &Map) -> Option<Namesake> {
         self.table().namesakes.get(&name(resource, inputs)?).cloned()
     }
 

@@ -63,7 +63,7 @@ pub fn slots<'a>(names: impl ExactSizeIterator<Item = &'a str>) -> Option<Vec<u1
 
 /// 32-bit FNV-1a of the text's bytes, with its upper half folded in, since the low bits choose the slot.
 #[must_use]
-pub const fn hash(text: &str) -> u32 {
+pub(crate) const fn hash(text: &str) -> u32 {
     let bytes = text.as_bytes();
     let mut hash = 0x811c_9dc5_u32;
     let mut index = 0;

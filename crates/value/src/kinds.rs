@@ -50,7 +50,7 @@ impl Unknown {
     }
 
     /// The type name that messages use for this unknown.
-    pub const fn type_name(self) -> &'static str {
+    pub(crate) const fn type_name(self) -> &'static str {
         match self {
             Self::String => "output<string>",
             Self::Bool => "output<bool>",

@@ -8,15 +8,14 @@
 //! builds. Code that builds values from external data must enforce that limit, as the codec and [`json::parse`] do.
 
 pub mod asset;
-pub mod content_hash;
 mod debug;
 pub mod equality;
 mod error;
 pub mod json;
-pub mod kinds;
-pub mod path;
-pub mod provider_reference;
-pub mod urn;
+mod kinds;
+mod path;
+mod provider_reference;
+mod urn;
 #[allow(clippy::module_inception, reason = "the module holds the type that gives the crate its name")]
 pub mod value;
 

@@ -49,7 +49,6 @@ mod tests {
         let text = "urn:pulumi:dev::p::pulumi:providers:aws::default_6_0_0::04da6b54-80e4-46f7-96ec-b56ff0331ba9";
         let reference = ProviderReference::parse(text).unwrap();
         assert_eq!(reference.id, None);
-        assert!(reference.urn.is_default_provider());
         assert_eq!(reference.to_string(), text);
     }
 

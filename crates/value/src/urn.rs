@@ -95,13 +95,8 @@ impl Urn {
     }
 
     /// Whether the resource is a provider.
-    pub fn is_provider(&self) -> bool {
+    pub(crate) fn is_provider(&self) -> bool {
         self.type_token().starts_with(PROVIDER_TYPE_PREFIX)
-    }
-
-    /// Whether the resource is a provider whose name starts with `default`, as those that the engine creates do.
-    pub fn is_default_provider(&self) -> bool {
-        self.is_provider() && self.name().starts_with("default")
     }
 }
 

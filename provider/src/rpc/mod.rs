@@ -29,7 +29,7 @@ mod configuration;
 mod configured;
 mod decode;
 mod diff;
-pub mod functions;
+pub(crate) mod functions;
 mod inflight;
 mod list;
 pub mod lumi;
@@ -46,7 +46,7 @@ mod status;
 mod subject;
 
 /// The cloud of a configured provider.
-pub type Cloud = Client<Tapped<SdkApi>>;
+pub(crate) type Cloud = Client<Tapped<SdkApi>>;
 
 /// Reads one environment variable.
 pub type ReadVariable = fn(&str) -> Option<String>;

@@ -6,7 +6,7 @@ use std::ops::Range;
 use crate::emit::names::Entry;
 
 /// The feature that enables all services.
-pub const ALL: &str = "all-types";
+pub(crate) const ALL: &str = "all-types";
 
 /// Features that a service of the same name may not take.
 const RESERVED: &[&str] = &["default", "typed", ALL];
@@ -16,7 +16,7 @@ const FIRST: &str = "# One feature per service; `make generate` keeps this list.
 const LAST: &str = "# End of the list.";
 
 /// Returns the feature name of a service module.
-pub fn name(module: &str) -> String {
+pub(crate) fn name(module: &str) -> String {
     if RESERVED.contains(&module) { format!("{module}_") } else { module.to_owned() }
 }
 

@@ -15,9 +15,9 @@ const WORDS: &[(&str, &str)] =
 const RESERVED_TYPES: &[&str] = &["BTreeMap", "Box", "Number", "Option", "Some", "None", "String", "Value", "Vec"];
 
 /// The field, and the variant, that hold values unknown to the schema.
-pub const OTHER_MEMBER: &str = "other";
+pub(crate) const OTHER_MEMBER: &str = "other";
 /// See [`OTHER_MEMBER`].
-pub const OTHER_VARIANT: &str = "Other";
+pub(crate) const OTHER_VARIANT: &str = "Other";
 
 /// Names for the characters of values that consist only of symbols.
 const SYMBOLS: &[(char, &str)] = &[
@@ -41,12 +41,12 @@ const SYMBOLS: &[(char, &str)] = &[
 ];
 
 /// Returns a resource's module name: `VpcEndpoint` becomes `vpc_endpoint`.
-pub fn module(resource: &str) -> String {
+pub(crate) fn module(resource: &str) -> String {
     snake_case(resource, "resource")
 }
 
 /// Returns a field name: `VPCId` becomes `vpc_id`, `Type` becomes `type_`.
-pub fn member(cfn_name: &str) -> String {
+pub(crate) fn member(cfn_name: &str) -> String {
     let name = snake_case(cfn_name, "member");
     if name == OTHER_MEMBER { format!("{name}_") } else { name }
 }
@@ -63,7 +63,7 @@ fn snake_case(name: &str, fallback: &str) -> String {
 }
 
 /// Returns the Rust name of a package type.
-pub fn type_name(published: &str) -> String {
+pub(crate) fn type_name(published: &str) -> String {
     let plain =
         published.starts_with(|c: char| c.is_ascii_uppercase()) && published.chars().all(|c| c.is_ascii_alphanumeric());
     let name = if plain { published.to_owned() } else { camel_case(published) };
@@ -72,13 +72,13 @@ pub fn type_name(published: &str) -> String {
 }
 
 /// Converts a name to upper camel case: `sizeInGB` becomes `SizeInGb`.
-pub fn camel_case(name: &str) -> String {
+pub(crate) fn camel_case(name: &str) -> String {
     let name = lower_acronyms(name).to_upper_camel_case();
     name.chars().filter(char::is_ascii_alphanumeric).collect()
 }
 
 /// The variant of an enum value: `aws:kms` becomes `Awskms`, `AES256` becomes `Aes256`.
-pub fn variant(value: &str) -> String {
+pub(crate) fn variant(value: &str) -> String {
     let mut name = enum_member(value);
     if let Some(first) = name.get_mut(..1) {
         first.make_ascii_uppercase();
@@ -110,7 +110,7 @@ fn identifier(name: String, fallback: &str, suffix: &str) -> String {
 
 /// The names in use in one scope.
 #[derive(Debug, Default)]
-pub struct Scope {
+pub(crate) struct Scope {
     taken: HashSet<String>,
     /// The next numeric suffix to try for each name.
     next: HashMap<String, usize>,
@@ -118,7 +118,7 @@ pub struct Scope {
 
 impl Scope {
     /// Reserves `wanted`, appending `separator` and a number if it is taken. Use one separator per scope.
-    pub fn claim(&mut self, wanted: String, separator: &str) -> String {
+    pub(crate) fn claim(&mut self, wanted: String, separator: &str) -> String {
         if self.taken.insert(wanted.clone()) {
             return wanted;
         }

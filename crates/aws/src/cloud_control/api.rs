@@ -34,7 +34,7 @@ pub enum Mutation<'a> {
 
 impl<'a> Mutation<'a> {
     /// The name of the operation as progress events spell it.
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         match self {
             Self::Create { .. } => "CREATE",
             Self::Update { .. } => "UPDATE",
@@ -52,7 +52,7 @@ impl<'a> Mutation<'a> {
     }
 
     /// The identifier of an update or delete.
-    pub fn identifier(&self) -> Option<&'a str> {
+    pub(crate) fn identifier(&self) -> Option<&'a str> {
         match self {
             Self::Create { .. } => None,
             Self::Update { identifier, .. } | Self::Delete { identifier } => Some(identifier),
@@ -91,7 +91,7 @@ pub struct RequestError {
 
 impl RequestError {
     /// Creates a permanent error without request details.
-    pub fn new(kind: CloudErrorKind, call: &'static str, message: impl Into<String>) -> Self {
+    pub(crate) fn new(kind: CloudErrorKind, call: &'static str, message: impl Into<String>) -> Self {
         Self { kind, call, message: message.into(), request_id: None, transient: false, request_token: None }
     }
 

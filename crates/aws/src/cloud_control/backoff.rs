@@ -54,7 +54,7 @@ pub(super) fn max_first_poll_delay(round_trip: Duration) -> Duration {
 
 /// Returns the delay after the one-based failure `attempt`: RetryAfter (clamped), or `jitter` (in 0..1) times 2, 4, 8
 /// and 16 s, then 20 s.
-pub fn retry_delay(attempt: u32, jitter: f64, retry_after: Option<Duration>) -> Duration {
+pub(crate) fn retry_delay(attempt: u32, jitter: f64, retry_after: Option<Duration>) -> Duration {
     if let Some(requested) = retry_after.filter(|requested| *requested > JUST_PASSED) {
         return requested.clamp(MIN_RETRY_AFTER, MAX_RETRY_AFTER);
     }
@@ -66,7 +66,7 @@ pub fn retry_delay(attempt: u32, jitter: f64, retry_after: Option<Duration>) -> 
 }
 
 /// The delays between reads of a resource that is not yet visible after a write. They cover the Go provider's 12 s.
-pub const READ_WINDOW: [Duration; 4] =
+pub(crate) const READ_WINDOW: [Duration; 4] =
     [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(3), Duration::from_secs(8)];
 
 #[cfg(test)]

@@ -53,7 +53,7 @@ impl Context<'_> {
     }
 
     /// Returns the error for a failed API call.
-    pub fn request(&self, error: &RequestError) -> CloudError {
+    pub(crate) fn request(&self, error: &RequestError) -> CloudError {
         let message = if error.message.trim().is_empty() { NO_REASON } else { &error.message };
         let text = match error.code() {
             Some(code) => format!("{} failed with {code:?}: {message}", error.call),
@@ -64,7 +64,7 @@ impl Context<'_> {
     }
 
     /// Returns the error for an expired deadline.
-    pub fn timed_out(&self, waited: std::time::Duration, status: Option<&str>) -> CloudError {
+    pub(crate) fn timed_out(&self, waited: std::time::Duration, status: Option<&str>) -> CloudError {
         let status = status.map_or_else(|| "no response yet".to_owned(), |status| format!("last status {status}"));
         let text = format!(
             "operation {} did not finish within {} ({status}); it may still finish",
@@ -75,13 +75,13 @@ impl Context<'_> {
     }
 
     /// Returns the error for a canceled wait.
-    pub fn canceled(&self) -> CloudError {
+    pub(crate) fn canceled(&self) -> CloudError {
         let text = format!("operation {} was canceled while it was running; it may still finish", self.operation);
         self.with_context_line(CloudErrorKind::Canceled, text, None)
     }
 
     /// Returns the error for a cancellation before submission.
-    pub fn not_started(&self) -> CloudError {
+    pub(crate) fn not_started(&self) -> CloudError {
         self.with_context_line(
             CloudErrorKind::NotStarted,
             format!("operation {} was canceled before it started", self.operation),
@@ -90,7 +90,7 @@ impl Context<'_> {
     }
 
     /// Returns an error with a custom summary.
-    pub fn other(&self, kind: CloudErrorKind, text: impl Into<String>) -> CloudError {
+    pub(crate) fn other(&self, kind: CloudErrorKind, text: impl Into<String>) -> CloudError {
         self.with_context_line(kind, text.into(), None)
     }
 
@@ -132,7 +132,7 @@ fn hook_clause(hook: &Hook) -> String {
 }
 
 /// Formats a duration as `90 s` or `0.5 s`.
-pub fn seconds(duration: std::time::Duration) -> String {
+pub(crate) fn seconds(duration: std::time::Duration) -> String {
     let tenths = (duration.as_secs_f64() * 10.0).round() / 10.0;
     format!("{tenths} s")
 }

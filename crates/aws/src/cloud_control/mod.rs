@@ -5,7 +5,7 @@
 mod adopt;
 pub mod api;
 mod attempt;
-pub mod awaiter;
+pub(crate) mod awaiter;
 pub mod backoff;
 pub mod client;
 mod create;
@@ -24,7 +24,7 @@ mod run;
 mod salvage;
 pub mod sdk;
 pub mod tap;
-pub mod tracking;
+pub(crate) mod tracking;
 mod wind_down;
 
 pub use create::ownership::is_generated;

@@ -8,9 +8,9 @@ use super::parse::Reader;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AccountGuard {
     /// `allowedAccountIds`.
-    pub allowed: Vec<String>,
+    pub(crate) allowed: Vec<String>,
     /// `forbiddenAccountIds`.
-    pub forbidden: Vec<String>,
+    pub(crate) forbidden: Vec<String>,
 }
 
 impl AccountGuard {

@@ -10,45 +10,45 @@ use super::{ConfigError, Secret, formats};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AssumeRole {
     /// ARN of the role.
-    pub role_arn: String,
+    pub(crate) role_arn: String,
     /// The session name. Generated if `None`.
-    pub session_name: Option<String>,
+    pub(crate) session_name: Option<String>,
     /// Lifetime of the credentials, 15 minutes to 12 hours.
-    pub duration: Duration,
+    pub(crate) duration: Duration,
     /// The external ID that the trust policy requires, treated as a secret.
-    pub external_id: Option<Secret>,
+    pub(crate) external_id: Option<Secret>,
     /// An inline session policy, as JSON.
-    pub policy: Option<String>,
+    pub(crate) policy: Option<String>,
     /// Managed session policies.
-    pub policy_arns: Vec<String>,
+    pub(crate) policy_arns: Vec<String>,
     /// Session tags.
-    pub tags: BTreeMap<String, String>,
+    pub(crate) tags: BTreeMap<String, String>,
     /// Session tags that persist through role chaining.
-    pub transitive_tag_keys: Vec<String>,
+    pub(crate) transitive_tag_keys: Vec<String>,
     /// The source identity that CloudTrail records.
-    pub source_identity: Option<String>,
+    pub(crate) source_identity: Option<String>,
 }
 
 /// A role to assume with an OpenID Connect token.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WebIdentity {
     /// ARN of the role.
-    pub role_arn: String,
+    pub(crate) role_arn: String,
     /// The session name. Generated if `None`.
-    pub session_name: Option<String>,
+    pub(crate) session_name: Option<String>,
     /// Lifetime of the credentials, 15 minutes to 12 hours.
-    pub duration: Duration,
+    pub(crate) duration: Duration,
     /// An inline session policy, as JSON.
-    pub policy: Option<String>,
+    pub(crate) policy: Option<String>,
     /// Managed session policies.
-    pub policy_arns: Vec<String>,
+    pub(crate) policy_arns: Vec<String>,
     /// The source of the token.
-    pub token: WebToken,
+    pub(crate) token: WebToken,
 }
 
 /// The source of an OpenID Connect token.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum WebToken {
+pub(crate) enum WebToken {
     /// The token itself.
     Text(Secret),
     /// A token file, which is reread on every refresh because tokens rotate.
@@ -56,7 +56,7 @@ pub enum WebToken {
 }
 
 /// Each role nests one SDK call in another, so the length of a chain is bounded.
-pub const MAX_ROLES: usize = 16;
+pub(crate) const MAX_ROLES: usize = 16;
 
 /// STS's own limits for `DurationSeconds`.
 const DURATION_SECONDS: std::ops::RangeInclusive<i64> = 900..=43_200;
@@ -138,7 +138,7 @@ impl AssumeRole {
 impl WebIdentity {
     const KEY: &'static str = "assumeRoleWithWebIdentity";
     /// The default of STS, which every role allows. A token often expires within minutes, so a renewal may be impossible.
-    pub const DEFAULT_DURATION: Duration = Duration::from_hours(1);
+    pub(crate) const DEFAULT_DURATION: Duration = Duration::from_hours(1);
 
     /// Reads the setting, if present. `expand` expands a leading home directory in a path.
     pub(super) fn read(reader: &Reader<'_>, expand: &dyn Fn(&str) -> String) -> Result<Option<Self>, ConfigError> {

@@ -4,7 +4,7 @@ use super::error::ConfigError;
 use super::parse::Reader;
 
 /// Attempts per request and per operation when neither `maxRetries` nor `AWS_MAX_ATTEMPTS` is set.
-pub const DEFAULT_MAX_ATTEMPTS: u32 = 25;
+pub(crate) const DEFAULT_MAX_ATTEMPTS: u32 = 25;
 
 /// Reads `maxRetries`, which counts attempts. Zero means one attempt. Negative values are rejected.
 pub(super) fn read(reader: &Reader<'_>) -> Result<Option<u32>, ConfigError> {

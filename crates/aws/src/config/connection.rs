@@ -13,11 +13,11 @@ pub struct Connection {
     /// `profile`. Its region, endpoints and CA bundle also apply with configured keys.
     pub profile: Option<String>,
     /// `sharedCredentialsFile`.
-    pub credentials_file: Option<String>,
+    pub(crate) credentials_file: Option<String>,
     /// `insecure`: server certificates are not verified.
-    pub insecure: bool,
+    pub(crate) insecure: bool,
     /// `s3UsePathStyle`.
-    pub s3_use_path_style: bool,
+    pub(crate) s3_use_path_style: bool,
 }
 
 impl Connection {

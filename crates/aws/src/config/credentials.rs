@@ -56,13 +56,13 @@ pub(super) fn key(reader: &Reader<'_>, name: &str) -> Result<Option<String>, Con
 }
 
 /// The home directory. On Windows `USERPROFILE` takes precedence, because shells such as Git Bash set their own `HOME`.
-pub fn home_directory(environment: Environment<'_>) -> Option<String> {
+pub(crate) fn home_directory(environment: Environment<'_>) -> Option<String> {
     let names = if cfg!(windows) { ["USERPROFILE", "HOME"] } else { ["HOME", "USERPROFILE"] };
     names.into_iter().filter_map(environment).find(|path| !path.is_empty())
 }
 
 /// Replaces a leading `~` or `%USERPROFILE%` before a path separator with the home directory, if that is known.
-pub fn expand_home(path: &str, home: Option<&str>) -> String {
+pub(crate) fn expand_home(path: &str, home: Option<&str>) -> String {
     let rest = ["~", "%USERPROFILE%"].iter().find_map(|prefix| path.strip_prefix(prefix)?.strip_prefix(['/', '\\']));
     let rest = rest.map(|rest| rest.replace('\\', "/"));
     match (rest, home) {

@@ -25,7 +25,7 @@ struct Entry {
 
 impl IgnoredRules {
     /// Reads the arguments of Configure; see [`super::read`].
-    pub fn read(args: &Map, variables: &BTreeMap<String, String>) -> Result<Self, ConfigError> {
+    pub(crate) fn read(args: &Map, variables: &BTreeMap<String, String>) -> Result<Self, ConfigError> {
         let entries = parse::Reader::new(&parse::merge(args, variables)).strings(KEY)?.unwrap_or_default();
         let entry = |text: &String| match text.split_once(':') {
             Some((rule, resource)) => {

@@ -200,12 +200,12 @@ fn set_without_path(key: &str, parent: &str) -> String {
 }
 
 /// Keys that belong to the engine: the version of the package, where the plugin came from, and internal ones.
-pub fn is_engine_key(key: &str) -> bool {
+pub(crate) fn is_engine_key(key: &str) -> bool {
     key.starts_with("__") || matches!(key, "version" | "pluginDownloadURL" | "parameterization")
 }
 
 /// The known key that `key` most likely means, when one is close enough.
-pub fn closest(key: &str) -> Option<&'static str> {
+pub(crate) fn closest(key: &str) -> Option<&'static str> {
     suggest::closest(key, KEYS.iter().copied())
 }
 

@@ -14,7 +14,7 @@ const DIRECTIONS: [&str; 9] =
     ["northeast", "northwest", "southeast", "southwest", "central", "north", "south", "east", "west"];
 
 /// Rejects a region that cannot be part of a host name. The SDK sends no request with one.
-pub fn validate(name: &str) -> Result<(), ConfigError> {
+pub(crate) fn validate(name: &str) -> Result<(), ConfigError> {
     match problem(name) {
         Some(reason) if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.')) => {
             Err(ConfigError::Form { key: "region".to_owned(), reason })

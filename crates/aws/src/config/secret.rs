@@ -1,11 +1,11 @@
 //! Credentials that must not appear in logs or errors.
 
 /// The error for a key that is not [`sendable`].
-pub const NOT_SENDABLE: &str = "contains whitespace or another character that is invalid in an AWS key";
+pub(crate) const NOT_SENDABLE: &str = "contains whitespace or another character that is invalid in an AWS key";
 
 /// Whether a key has only visible ASCII characters, so that an HTTP header can carry it. The usual problem is a
 /// trailing newline.
-pub fn sendable(key: &str) -> bool {
+pub(crate) fn sendable(key: &str) -> bool {
     key.bytes().all(|byte| byte.is_ascii_graphic())
 }
 
@@ -15,7 +15,7 @@ pub struct Secret(String);
 
 impl Secret {
     /// Wraps `text`.
-    pub fn new(text: String) -> Self {
+    pub(crate) fn new(text: String) -> Self {
         Self(text)
     }
 

@@ -5,7 +5,7 @@ use super::endpoints::{Endpoints, url_problem};
 use super::parse::Reader;
 
 /// The names in `endpoints` of all services that the provider calls.
-pub const CALLED_SERVICES: [&str; 19] = [
+pub(crate) const CALLED_SERVICES: [&str; 19] = [
     "cloudcontrol",
     "cloudformation",
     "dynamodb",

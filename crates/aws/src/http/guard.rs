@@ -21,7 +21,7 @@ const MAX_BODY_BYTES: usize = 16 * 1024 * 1024;
 
 /// A response that was rejected before parsing.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum RejectedResponse {
+pub(crate) enum RejectedResponse {
     /// The body exceeds the size limit.
     #[error("the response is larger than 16 MiB")]
     TooLarge,
@@ -110,7 +110,7 @@ async fn guard(mut response: HttpResponse, reads_object: bool) -> Result<HttpRes
 }
 
 /// Whether the request failed before it was sent: a DNS, connection or TLS error.
-pub fn never_connected(error: &(dyn StdError + 'static)) -> bool {
+pub(crate) fn never_connected(error: &(dyn StdError + 'static)) -> bool {
     causes(error).any(|cause| {
         if let Some(io) = cause.downcast_ref::<std::io::Error>()
             && matches!(

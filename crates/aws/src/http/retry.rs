@@ -34,7 +34,7 @@ use crate::identity::expired_token;
 use crate::identity::transient::{is_outage, is_transient};
 
 /// Consecutive attempts that may end with a handler's InternalFailure, which is usually deterministic.
-pub const MAX_HANDLER_CRASHES: u32 = 4;
+pub(crate) const MAX_HANDLER_CRASHES: u32 = 4;
 /// How long a client that has never had a response retries a call, unless `maxRetries` is set.
 const FIRST_CONTACT_WINDOW: Duration = Duration::from_secs(5);
 /// The longest pause within that window.
@@ -43,7 +43,7 @@ const TOO_MANY_REQUESTS: u16 = 429;
 
 /// The retry policy of one SDK client. Register it both as interceptor and as retry classifier; clones share their state.
 #[derive(Debug, Clone)]
-pub struct RetryPolicy {
+pub(crate) struct RetryPolicy {
     attempts_configured: bool,
     responded: Arc<AtomicBool>,
     deadline: Option<Instant>,
@@ -63,12 +63,12 @@ impl Storable for Failures {
 }
 
 impl RetryPolicy {
-    pub fn new(configuration: &Configuration) -> Self {
+    pub(crate) fn new(configuration: &Configuration) -> Self {
         Self { attempts_configured: configuration.max_attempts.is_some(), responded: Arc::default(), deadline: None }
     }
 
     /// Makes every failure after `deadline` final.
-    pub fn until(self, deadline: Instant) -> Self {
+    pub(crate) fn until(self, deadline: Instant) -> Self {
         Self { deadline: Some(deadline), ..self }
     }
 

@@ -47,7 +47,7 @@ fn system_verifier() -> Option<Box<dyn ServerCertVerifier>> {
 
 /// The certificates that are accepted.
 #[derive(Debug)]
-pub enum Trust {
+pub(crate) enum Trust {
     System,
     Bundle(Roots),
     /// The `insecure` setting: any certificate, for any name.
@@ -56,7 +56,7 @@ pub enum Trust {
 
 /// Trusted certificates.
 #[derive(Debug)]
-pub struct Roots {
+pub(crate) struct Roots {
     store: RootCertStore,
     certificates: Vec<CertificateDer<'static>>,
 }
@@ -71,7 +71,7 @@ impl Roots {
 
 impl Trust {
     /// Trusts only the certificates in a PEM file. Entries that do not parse are skipped.
-    pub fn bundle(path: &str) -> Result<Self, MissingCredentials> {
+    pub(crate) fn bundle(path: &str) -> Result<Self, MissingCredentials> {
         let invalid = |reason: &str| {
             let what = format!("failed to load the CA bundle {path}: {reason}");
             MissingCredentials::new(what, "correct AWS_CA_BUNDLE, or ca_bundle in the profile")

@@ -11,7 +11,7 @@ const VALUE: &str = "APN/1.1 (c7qiae2l6usvzoynupds6v7hf)";
 
 /// Replaces the SDK's `User-Agent`; that header is not signed.
 #[derive(Debug)]
-pub struct UserAgent;
+pub(crate) struct UserAgent;
 
 #[aws_smithy_runtime_api::client::interceptors::dyn_dispatch_hint]
 impl Intercept for UserAgent {

@@ -9,7 +9,7 @@ use super::diagnosis::MissingCredentials;
 use crate::causes::{causes, root};
 
 /// The explanation of an error that a credential source caused, or `None` for any other error.
-pub fn explain(error: &(dyn StdError + 'static)) -> Option<MissingCredentials> {
+pub(crate) fn explain(error: &(dyn StdError + 'static)) -> Option<MissingCredentials> {
     let found = causes(error).find_map(|cause| cause.downcast_ref::<CredentialsError>())?;
     Some(match causes(error).find_map(|cause| cause.downcast_ref::<MissingCredentials>()) {
         Some(diagnosis) => diagnosis.clone(),

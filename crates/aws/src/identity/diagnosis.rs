@@ -5,9 +5,9 @@
 #[error("{what}; {next}")]
 pub struct MissingCredentials {
     /// The source that failed, and the cause.
-    pub what: String,
+    pub(crate) what: String,
     /// The next step for the user.
-    pub next: String,
+    pub(crate) next: String,
 }
 
 impl MissingCredentials {

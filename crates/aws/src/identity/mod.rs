@@ -30,10 +30,11 @@ pub use account::IdentityError;
 pub use diagnosis::MissingCredentials;
 use local_endpoint::AwsWarning;
 use rejection::{Signer, signs_with_settings};
+pub use resolve::Resolver;
+pub(crate) use resolve::ServiceUrls;
 pub(super) use resolve::{Proxies, decode};
-pub use resolve::{Resolver, ServiceUrls};
-pub use shared_failure::LastFailure;
-pub use transient::{is_transient, is_transient_status};
+pub(crate) use shared_failure::LastFailure;
+pub(crate) use transient::{is_transient, is_transient_status};
 
 mod account;
 mod cache;
@@ -41,7 +42,7 @@ pub mod credentials;
 mod diagnosis;
 pub(super) mod expired_token;
 mod local_endpoint;
-pub mod rejection;
+pub(crate) mod rejection;
 mod resolve;
 mod roles;
 mod shared_failure;
@@ -62,8 +63,8 @@ pub struct Session {
     /// Observes the responses of `cloud_control`.
     pub rate_limiter: RateLimiter,
     /// The settings and credentials that all service clients share.
-    pub sdk_config: SdkConfig,
-    pub urls: ServiceUrls,
+    pub(crate) sdk_config: SdkConfig,
+    pub(crate) urls: ServiceUrls,
     sts: aws_sdk_sts::Client,
     caller: OnceCell<Caller>,
     aws_warning: Option<Arc<AwsWarning>>,
@@ -177,7 +178,7 @@ fn retry_config(configuration: &Configuration) -> RetryConfig {
 
 /// Without `maxRetryRateTokens` retries are limited by attempts only: a bucket would make parallel operations fail each
 /// other when AWS throttles all of them.
-pub fn token_bucket(configuration: &Configuration) -> TokenBucket {
+pub(crate) fn token_bucket(configuration: &Configuration) -> TokenBucket {
     match configuration.retry_rate_tokens {
         Some(tokens) => TokenBucket::builder()
             .capacity(usize::try_from(tokens).unwrap_or(usize::MAX))

@@ -35,14 +35,14 @@ const DEFAULT_REGIONS: [&str; 17] = [
 
 /// The facts about a request that explain a rejection. As an interceptor, it attaches them to error responses.
 #[derive(Debug, Clone)]
-pub struct Signer {
-    pub region: String,
+pub(crate) struct Signer {
+    pub(crate) region: String,
     /// Whether the keys are the settings `accessKey`, `secretKey` and `token`.
-    pub keys_are_settings: bool,
+    pub(crate) keys_are_settings: bool,
 }
 
 /// Whether configured keys sign the requests for resources, instead of only assuming a role.
-pub fn signs_with_settings(configuration: &Configuration) -> bool {
+pub(crate) fn signs_with_settings(configuration: &Configuration) -> bool {
     matches!(configuration.credentials, Credentials::Static { .. }) && configuration.assume_roles.is_empty()
 }
 
@@ -66,7 +66,7 @@ impl Intercept for Signer {
 }
 
 /// The next step for a response whose `code` is of the kind `Credentials` or `Signature`.
-pub fn next_step(code: &str, response: Option<&HttpResponse>) -> String {
+pub(crate) fn next_step(code: &str, response: Option<&HttpResponse>) -> String {
     match response.and_then(|response| response.extension::<Signer>()) {
         Some(signer) => signer.next_step(code),
         None if Kind::of(code) == Kind::Signature => CHECK_SIGNATURE.to_owned(),

@@ -17,7 +17,7 @@ use super::{MissingCredentials, credentials};
 
 /// The latest failure of one source. Clones share it.
 #[derive(Debug, Clone, Default)]
-pub struct LastFailure(Arc<Mutex<Option<Arc<Failure>>>>);
+pub(crate) struct LastFailure(Arc<Mutex<Option<Arc<Failure>>>>);
 
 #[derive(Debug)]
 struct Failure {
@@ -27,7 +27,7 @@ struct Failure {
 
 /// A request that needs credentials.
 #[derive(Debug)]
-pub struct Waiter {
+pub(crate) struct Waiter {
     last: LastFailure,
     /// The failure from before the request, which does not apply to it.
     earlier: Option<Arc<Failure>>,
@@ -35,7 +35,7 @@ pub struct Waiter {
 
 impl LastFailure {
     /// Call this before waiting for the turn to fetch.
-    pub fn waiter(&self) -> Waiter {
+    pub(crate) fn waiter(&self) -> Waiter {
         Waiter { last: self.clone(), earlier: self.get() }
     }
 
@@ -46,7 +46,10 @@ impl LastFailure {
 
 impl Waiter {
     /// Runs `fetch`, unless another fetch has failed while this request waited.
-    pub async fn fetch<T, E: Into<BoxError>>(&self, fetch: impl Future<Output = Result<T, E>>) -> Result<T, BoxError> {
+    pub(crate) async fn fetch<T, E: Into<BoxError>>(
+        &self,
+        fetch: impl Future<Output = Result<T, E>>,
+    ) -> Result<T, BoxError> {
         if let Some(last) = self.last.get()
             && self.earlier.as_ref().is_none_or(|earlier| !Arc::ptr_eq(earlier, &last))
         {

@@ -18,7 +18,7 @@ use crate::http::guard::RejectedResponse;
 struct Transient(#[source] MissingCredentials);
 
 /// Whether `error` was caused by a failure that a credential source marked as transient.
-pub fn is_transient(error: &(dyn Error + 'static)) -> bool {
+pub(crate) fn is_transient(error: &(dyn Error + 'static)) -> bool {
     causes(error).any(|cause| cause.is::<Transient>())
 }
 
@@ -48,6 +48,6 @@ pub(super) fn is_transient_call<E: ProvideErrorMetadata + Error + 'static>(error
 }
 
 /// Whether an HTTP status reports throttling or a server error.
-pub fn is_transient_status(status: u16) -> bool {
+pub(crate) fn is_transient_status(status: u16) -> bool {
     status == 429 || status >= 500
 }

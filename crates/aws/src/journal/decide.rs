@@ -8,7 +8,7 @@ use super::Entry;
 
 /// The way to start a create.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Resume {
+pub(crate) enum Resume {
     /// Send a new request.
     Fresh,
     /// Resubmit with the entry's client token, because the desired state is identical.
@@ -20,7 +20,7 @@ pub enum Resume {
 }
 
 /// Compares the resource's entry with the create that is about to start.
-pub fn resume(entry: Option<Entry>, type_name: &str, account: Option<&str>, desired: &str, now: u64) -> Resume {
+pub(crate) fn resume(entry: Option<Entry>, type_name: &str, account: Option<&str>, desired: &str, now: u64) -> Resume {
     let Some(entry) = entry.filter(|entry| !entry.is_stale(now)) else { return Resume::Fresh };
     let is_other_account = account.zip(entry.account.as_deref()).is_some_and(|(ours, theirs)| ours != theirs);
     match (entry.type_name == type_name && !is_other_account, entry.is_of(desired)) {
@@ -31,18 +31,18 @@ pub fn resume(entry: Option<Entry>, type_name: &str, account: Option<&str>, desi
 }
 
 /// Returns the status line for a resumed create.
-pub fn resumed_status(entry: &Entry) -> String {
+pub(crate) fn resumed_status(entry: &Entry) -> String {
     let token = entry.request_token.as_ref().map(|token| format!(" (request token {token})")).unwrap_or_default();
     format!("resuming a create that was interrupted at {}{token}", time(entry.began))
 }
 
 /// Returns the status line for awaiting a create with different inputs.
-pub fn waiting_status(entry: &Entry) -> String {
+pub(crate) fn waiting_status(entry: &Entry) -> String {
     format!("waiting for a create that was interrupted at {} ({})", time(entry.began), request(entry))
 }
 
 /// Returns the error for a resource that an interrupted run created with different inputs.
-pub fn different_inputs_error(entry: &Entry) -> String {
+pub(crate) fn different_inputs_error(entry: &Entry) -> String {
     format!(
         "a run that was interrupted at {} created this resource with different inputs; it is now in the state",
         time(entry.began)
@@ -50,7 +50,7 @@ pub fn different_inputs_error(entry: &Entry) -> String {
 }
 
 /// Returns the warning for an interrupted create that this run did not resume.
-pub fn abandoned_warning(entry: &Entry) -> String {
+pub(crate) fn abandoned_warning(entry: &Entry) -> String {
     let request = request(entry);
     let identifier_clause =
         entry.identifier.as_ref().map(|identifier| format!(", identifier {identifier}")).unwrap_or_default();
@@ -75,7 +75,7 @@ pub(super) fn unrecorded_warning(entry: &Entry) -> String {
 }
 
 /// Returns the warning for an interrupted create of another provider resource.
-pub fn other_provider_warning(entry: &Entry) -> String {
+pub(crate) fn other_provider_warning(entry: &Entry) -> String {
     let request = request(entry);
     let identifier_clause =
         entry.identifier.as_ref().map(|identifier| format!(", identifier {identifier}")).unwrap_or_default();
@@ -89,7 +89,12 @@ pub fn other_provider_warning(entry: &Entry) -> String {
 }
 
 /// Returns the warning for an interrupted create that cannot be resumed. `exists` is whether a read found it.
-pub fn unresumable_warning(provider: &ProviderFlags, entry: &Entry, identifier: Option<&str>, exists: bool) -> String {
+pub(crate) fn unresumable_warning(
+    provider: &ProviderFlags,
+    entry: &Entry,
+    identifier: Option<&str>,
+    exists: bool,
+) -> String {
     let request = request(entry);
     let summary = format!(
         "an earlier create of this resource with different inputs was interrupted at {}: {request}",

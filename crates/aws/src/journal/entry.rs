@@ -7,7 +7,7 @@ use sha2::{Digest as _, Sha256};
 const FORMAT: u32 = 1;
 
 /// The lifetime of an entry in seconds: an hour less than that of a client token in AWS.
-pub const LIFETIME: u64 = 35 * 60 * 60;
+pub(crate) const LIFETIME: u64 = 35 * 60 * 60;
 
 /// A create, or an event of a custom resource (see `events`), whose resource is not yet known to be in the state.
 ///
@@ -18,9 +18,9 @@ pub struct Entry {
     /// The URN of the resource.
     pub urn: String,
     /// CloudFormation type name.
-    pub type_name: String,
+    pub(crate) type_name: String,
     /// The account, where it was known.
-    pub account: Option<String>,
+    pub(crate) account: Option<String>,
     /// The idempotency token of the request.
     pub client_token: String,
     /// A digest of token and desired state.
@@ -31,15 +31,15 @@ pub struct Entry {
     /// The resource identifier, once known.
     pub identifier: Option<String>,
     /// The generated name: the property and its value.
-    pub name: Option<(String, String)>,
+    pub(crate) name: Option<(String, String)>,
     /// The start time, in Unix seconds.
-    pub began: u64,
+    pub(crate) began: u64,
     /// The ID of the provider resource that started it; see [`super::Place::provider`].
     #[serde(default)]
-    pub provider: Option<String>,
+    pub(crate) provider: Option<String>,
     /// The outline of the inputs: their paths, and which of them were secret.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub sent: Option<serde_json::Value>,
+    pub(crate) sent: Option<serde_json::Value>,
 }
 
 impl Entry {
@@ -67,12 +67,12 @@ impl Entry {
     }
 
     /// Whether the entry has expired at `now`.
-    pub fn is_stale(&self, now: u64) -> bool {
+    pub(crate) fn is_stale(&self, now: u64) -> bool {
         now.saturating_sub(self.began) >= LIFETIME
     }
 
     /// Whether another provider resource, and so presumably another stack, started it.
-    pub fn is_from_other_provider(&self, provider: Option<&str>) -> bool {
+    pub(crate) fn is_from_other_provider(&self, provider: Option<&str>) -> bool {
         self.provider.as_deref().zip(provider).is_some_and(|(theirs, ours)| theirs != ours)
     }
 
@@ -136,7 +136,7 @@ impl Line {
 ///
 /// An orphaned provider process and its successor may both see a request fail. Deriving the token makes their retries
 /// the same request.
-pub fn next_token(client_token: &str) -> String {
+pub(crate) fn next_token(client_token: &str) -> String {
     let mut bytes = [0; 16];
     let hash = Sha256::new().chain_update(b"the attempt after ").chain_update(client_token.as_bytes()).finalize();
     bytes.copy_from_slice(&hash[..16]);

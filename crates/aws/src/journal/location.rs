@@ -7,7 +7,7 @@ use sha2::{Digest as _, Sha256};
 use crate::config::home_directory;
 
 /// The environment variable that sets the directory, or disables the journal with `off`.
-pub const VARIABLE: &str = "PULUMI_AWS_NATIVE_JOURNAL";
+pub(crate) const VARIABLE: &str = "PULUMI_AWS_NATIVE_JOURNAL";
 
 pub(super) const KEY_LENGTH: usize = 24;
 
@@ -29,7 +29,7 @@ pub struct Place {
 
 impl Place {
     /// Returns the file name prefix: a hash of all fields except `provider`.
-    pub fn key(&self) -> String {
+    pub(crate) fn key(&self) -> String {
         let mut hash = Sha256::new();
         for part in [&self.program, &self.backend, &self.region, &self.endpoint] {
             // The length prefix makes the concatenation unambiguous.

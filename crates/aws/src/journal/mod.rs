@@ -31,8 +31,8 @@ pub use location::Place;
 
 mod cache;
 pub mod claims;
-pub mod decide;
-pub mod entry;
+pub(crate) mod decide;
+pub(crate) mod entry;
 mod events;
 mod files;
 pub mod location;
@@ -82,12 +82,12 @@ impl Journal {
     }
 
     /// Returns the current time in Unix seconds.
-    pub fn now(&self) -> u64 {
+    pub(crate) fn now(&self) -> u64 {
         (self.clock)().as_secs()
     }
 
     /// Whether the journal is enabled.
-    pub fn is_on(&self) -> bool {
+    pub(crate) fn is_on(&self) -> bool {
         self.cache.is_some()
     }
 
@@ -136,7 +136,7 @@ impl Journal {
     }
 
     /// Persists the request token and identifier of a running create.
-    pub fn note(&self, urn: &str, request_token: Option<&str>, identifier: Option<&str>) {
+    pub(crate) fn note(&self, urn: &str, request_token: Option<&str>, identifier: Option<&str>) {
         let Some(mut cache) = self.cache() else { return };
         let Some(tracked) = cache.entries.get_mut(urn) else { return };
         let entry = &mut tracked.entry;
@@ -208,12 +208,12 @@ impl Journal {
     }
 
     /// The identifiers of the creates of `urn` that an earlier run answered and that no call has confirmed.
-    pub fn answered_earlier(&self, urn: &str) -> Vec<String> {
+    pub(crate) fn answered_earlier(&self, urn: &str) -> Vec<String> {
         self.cache().map(|cache| cache.answered.earlier(urn)).unwrap_or_default()
     }
 
     /// The creates of earlier runs that [`Self::finish`] would report.
-    pub fn unrecorded(&self) -> Vec<Entry> {
+    pub(crate) fn unrecorded(&self) -> Vec<Entry> {
         self.cache().map(|cache| cache.answered.unrecorded()).unwrap_or_default()
     }
 
@@ -232,7 +232,7 @@ impl Journal {
     }
 
     /// Ends the run. Returns warnings about resources that the state may lack, each once.
-    pub fn finish(&self) -> Vec<String> {
+    pub(crate) fn finish(&self) -> Vec<String> {
         let Some(mut cache) = self.cache() else { return Vec::new() };
         let was_finished = std::mem::replace(&mut cache.finished, true);
         let unrecorded = cache.answered.take_unrecorded();

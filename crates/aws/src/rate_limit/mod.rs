@@ -23,11 +23,11 @@ use pacer::Pacer;
 mod pacer;
 #[cfg(test)]
 mod tests;
-pub mod throttled_time;
+pub(crate) mod throttled_time;
 
-pub const READ: &str = "GetResource";
-pub const LIST: &str = "ListResources";
-pub const POLL: &str = "GetResourceRequestStatus";
+pub(crate) const READ: &str = "GetResource";
+pub(crate) const LIST: &str = "ListResources";
+pub(crate) const POLL: &str = "GetResourceRequestStatus";
 /// The API calls that are limited. Each has its own rate, so that throttled polls do not delay new operations.
 const CALLS: [&str; 6] = [READ, LIST, POLL, "CreateResource", "UpdateResource", "DeleteResource"];
 
@@ -52,7 +52,7 @@ impl Storable for ThrottledAt {
 
 impl RateLimiter {
     /// Waits until the API call `call` may be sent.
-    pub async fn acquire(&self, call: &str) {
+    pub(crate) async fn acquire(&self, call: &str) {
         let Some(limit) = self.limit(call) else {
             return;
         };

@@ -8,11 +8,11 @@ tokio::task_local! {
 }
 
 /// Runs `future`, and returns the time that it reported to [`add`].
-pub async fn measure<T>(future: impl Future<Output = T>) -> (T, Duration) {
+pub(crate) async fn measure<T>(future: impl Future<Output = T>) -> (T, Duration) {
     TOTAL.scope(Cell::default(), async { (future.await, TOTAL.with(Cell::get)) }).await
 }
 
 /// Reports time spent throttled. Does nothing outside [`measure`].
-pub fn add(time: Duration) {
+pub(crate) fn add(time: Duration) {
     let _ = TOTAL.try_with(|total| total.set(total.get().saturating_add(time)));
 }

@@ -55,22 +55,22 @@ pub struct Services {
 /// An unsigned request.
 #[derive(Clone)]
 pub(super) struct Request {
-    pub service: Service,
+    pub(crate) service: Service,
     /// The name of the operation, or of its IAM action, as in `InvokeFunction`.
-    pub action: &'static str,
-    pub region: String,
-    pub base_url: String,
-    pub method: &'static str,
+    pub(crate) action: &'static str,
+    pub(crate) region: String,
+    pub(crate) base_url: String,
+    pub(crate) method: &'static str,
     /// The percent-encoded path below `base_url`, with any query string.
-    pub path: String,
-    pub headers: Vec<(String, String)>,
-    pub body: Bytes,
+    pub(crate) path: String,
+    pub(crate) headers: Vec<(String, String)>,
+    pub(crate) body: Bytes,
 }
 
 /// A successful response. The orchestrator logs outputs with `Debug`, which must not show secrets.
 pub(super) struct Response {
-    pub headers: Headers,
-    pub body: Vec<u8>,
+    pub(crate) headers: Headers,
+    pub(crate) body: Vec<u8>,
 }
 
 impl Request {

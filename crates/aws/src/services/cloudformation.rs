@@ -85,13 +85,6 @@ impl CloudFormation {
         Self(Services::new(session, configuration))
     }
 
-    /// Moves the client to another region of the partition.
-    #[must_use]
-    pub fn in_region(mut self, region: &str) -> Self {
-        region.clone_into(&mut self.0.region);
-        self
-    }
-
     /// Calls `action` and parses the XML response.
     ///
     /// # Errors

@@ -97,16 +97,16 @@ struct Region {
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub struct RouteTable {
-    pub route_table_id: String,
-    pub association_set: Set<Association>,
+pub(crate) struct RouteTable {
+    pub(crate) route_table_id: String,
+    pub(crate) association_set: Set<Association>,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub struct Association {
-    pub route_table_association_id: String,
-    pub main: bool,
+pub(crate) struct Association {
+    pub(crate) route_table_association_id: String,
+    pub(crate) main: bool,
 }
 
 impl Services {
@@ -119,7 +119,7 @@ impl Services {
     }
 
     /// Returns the enabled regions. Each is a DNS label, because it becomes part of a host name.
-    pub async fn regions(&self) -> Result<Vec<String>, ServiceError> {
+    pub(crate) async fn regions(&self) -> Result<Vec<String>, ServiceError> {
         let request = self.request(Service::Ec2, "DescribeRegions", &self.region);
         let page: Page<Region> = self.query(request, &[VERSION]).await?;
         Ok(page.items.item.into_iter().map(|it| it.region_name).filter(|it| super::is_host_label(it)).collect())
@@ -144,7 +144,7 @@ impl Services {
         Ok(Some((vpc, subnets)))
     }
 
-    pub async fn main_route_tables(&self) -> Result<Vec<RouteTable>, ServiceError> {
+    pub(crate) async fn main_route_tables(&self) -> Result<Vec<RouteTable>, ServiceError> {
         let filter = filter_parameters(&[("association.main", vec!["true"])]);
         let mut tables = Vec::new();
         self.describe("DescribeRouteTables", &filter, |table| tables.push(table)).await?;

@@ -98,7 +98,7 @@ impl ServiceError {
 /// Retries what S3 describes as temporary although its status does not show it.
 #[derive(Debug)]
 pub(super) struct S3Failures {
-    pub action: &'static str,
+    pub(crate) action: &'static str,
 }
 
 impl ClassifyRetry for S3Failures {

@@ -23,7 +23,7 @@ struct Rule {
 
 impl Services {
     /// Returns a page of ARNs and the token of the next one.
-    pub async fn rules_of_bus(
+    pub(crate) async fn rules_of_bus(
         &self,
         bus: &str,
         token: Option<String>,

@@ -47,7 +47,7 @@ pub struct Revision {
 pub struct LiveObject {
     pub revision: Revision,
     pub attributes: Attributes,
-    pub size: u64,
+    pub(crate) size: u64,
 }
 
 /// The state of a key that a write or delete requires.

@@ -50,7 +50,7 @@ impl Services {
     }
 
     /// Whether Cloud Control is redirected to an emulator, but a call to `service` would reach AWS.
-    pub fn leaves_emulator(&self, service: &str) -> bool {
+    pub(crate) fn leaves_emulator(&self, service: &str) -> bool {
         let is_aws = |url: String| is_aws_url(&url, Partition::of(&self.region));
         self.bypasses_custom_endpoint(service) && !self.urls.get("cloudcontrol").is_some_and(is_aws)
     }

@@ -22,4 +22,4 @@ pub use root::{Handler, Handlers, ReplacementStrategy, ResourceSchema, Tagging};
 pub use type_configuration::is_type_configuration;
 
 /// Maximum nesting depth. AWS schemas reach 13.
-pub const MAX_DEPTH: usize = 100;
+pub(crate) const MAX_DEPTH: usize = 100;

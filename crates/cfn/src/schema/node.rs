@@ -24,7 +24,7 @@ pub enum JsonType {
 
 impl JsonType {
     /// All types, in the order of the variants.
-    pub const ALL: [JsonType; 7] = [
+    pub(crate) const ALL: [JsonType; 7] = [
         JsonType::Null,
         JsonType::Boolean,
         JsonType::Integer,
@@ -35,7 +35,7 @@ impl JsonType {
     ];
 
     /// The keyword's value.
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             JsonType::Null => "null",
             JsonType::Boolean => "boolean",
@@ -48,7 +48,7 @@ impl JsonType {
     }
 
     /// Parses a type name.
-    pub fn parse(name: &str) -> Option<JsonType> {
+    pub(crate) fn parse(name: &str) -> Option<JsonType> {
         JsonType::ALL.into_iter().find(|ty| ty.as_str() == name)
     }
 }
@@ -102,11 +102,6 @@ impl TypeList {
     /// Whether the type is in the list.
     pub fn contains(&self, ty: JsonType) -> bool {
         self.iter().any(|present| present == ty)
-    }
-
-    /// Number of types.
-    pub fn len(&self) -> usize {
-        self.iter().count()
     }
 
     /// Whether `type` is missing or empty.
@@ -264,7 +259,7 @@ impl Node {
     }
 
     /// Returns the constraints, creating them if absent.
-    pub fn constraints_mut(&mut self) -> &mut Constraints {
+    pub(crate) fn constraints_mut(&mut self) -> &mut Constraints {
         self.constraints.get_or_insert_default()
     }
 }
@@ -279,9 +274,9 @@ mod tests {
         types.push(JsonType::Object);
         types.push(JsonType::String);
         assert_eq!(types.iter().collect::<Vec<_>>(), [JsonType::String, JsonType::Object]);
-        assert_eq!((types.first(), types.only(), types.len()), (Some(JsonType::String), None, 2));
+        assert_eq!((types.first(), types.only(), types.iter().count()), (Some(JsonType::String), None, 2));
         JsonType::ALL.into_iter().for_each(|ty| types.push(ty));
-        assert_eq!(types.len(), 7);
+        assert_eq!(types.iter().count(), 7);
         assert_eq!(JsonType::parse("any"), None);
     }
 

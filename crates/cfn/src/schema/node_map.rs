@@ -50,11 +50,6 @@ impl NodeMap {
         self.entries.iter_mut().map(|(name, node)| (name.as_str(), node))
     }
 
-    /// The names in ascending order.
-    pub fn names(&self) -> impl ExactSizeIterator<Item = &str> {
-        self.entries.iter().map(|(name, _)| name.as_str())
-    }
-
     /// The nodes in ascending order of name.
     pub fn nodes(&self) -> impl ExactSizeIterator<Item = &Node> + Clone {
         self.entries.iter().map(|(_, node)| node)

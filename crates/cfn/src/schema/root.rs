@@ -40,7 +40,7 @@ pub struct ResourceSchema {
     /// `required`
     pub required: Vec<String>,
     /// Root-level constraints such as `oneOf`. They do not affect types, so all are dropped if one fails to parse.
-    pub rules: Box<Node>,
+    pub(crate) rules: Box<Node>,
     /// `readOnlyProperties`: set by the service.
     pub read_only: Vec<PropertyPath>,
     /// `writeOnlyProperties`: accepted, never returned.
@@ -110,7 +110,7 @@ pub struct Tagging {
     /// `tagUpdatable`; defaults to true.
     pub tag_updatable: bool,
     /// `cloudFormationSystemTags`; defaults to true.
-    pub cloudformation_system_tags: bool,
+    pub(crate) cloudformation_system_tags: bool,
 }
 
 /// The order of operations in a replacement.

@@ -1,8 +1,8 @@
 //! Computes the diff, the JSON patch and the previewed outputs of a change.
 
-pub mod obstacles;
+pub(crate) mod obstacles;
 pub mod patch;
 pub mod plan;
 pub mod predict;
-pub mod removals;
+pub(crate) mod removals;
 mod reordered;

@@ -13,12 +13,12 @@ use crate::model::requests::ChangeKind;
 use crate::model::updates::{self, ACCEPTED, CONDITIONAL, Only, Row, Target, UNCHANGEABLE};
 
 /// The changed inputs that the handler is known to reject, as Pulumi paths. Conditions on other inputs count as met.
-pub fn unchangeable(resource: Resource, plan: &Plan) -> Vec<String> {
+pub(crate) fn unchangeable(resource: Resource, plan: &Plan) -> Vec<String> {
     unchangeable_rows(resource, plan).map(|(_, path)| path).collect()
 }
 
 /// Like [`unchangeable`], with the row of each path.
-pub fn unchangeable_rows(resource: Resource, plan: &Plan) -> impl Iterator<Item = (&'static Row, String)> {
+pub(crate) fn unchangeable_rows(resource: Resource, plan: &Plan) -> impl Iterator<Item = (&'static Row, String)> {
     let sent =
         move |target: &Target| changes_in(target, plan).filter(move |(path, kind)| is_sent(resource, path, *kind));
     let changed = updates::targets(&UNCHANGEABLE, resource).filter(move |(row, target)| {
@@ -31,7 +31,12 @@ pub fn unchangeable_rows(resource: Resource, plan: &Plan) -> impl Iterator<Item 
 
 /// Returns `plan` without the unchangeable inputs that differ from `outputs` only by a final newline. CloudFront appends
 /// one to a public key, so after an import the same key looks edited.
-pub fn without_final_newlines<'p>(resource: Resource, plan: &'p Plan, outputs: &Map, news: &Map) -> Cow<'p, Plan> {
+pub(crate) fn without_final_newlines<'p>(
+    resource: Resource,
+    plan: &'p Plan,
+    outputs: &Map,
+    news: &Map,
+) -> Cow<'p, Plan> {
     let mut plan = Cow::Borrowed(plan);
     for (_, target) in updates::targets(&UNCHANGEABLE, resource).filter(|(_, target)| !target.place.is_write_only()) {
         if let [Some(read), Some(new)] = [outputs, news].map(|side| lookup(side, &target.path)?.unsecret().as_str())
@@ -88,7 +93,7 @@ fn is_sent(resource: Resource, path: &str, kind: ChangeKind) -> bool {
 
 /// The nested inputs that are required, write-only and create-only, in objects that every update contains. Cloud
 /// Control rejects such an object both without the input and with it.
-pub fn nested_unpatchable(resource: Resource, inputs: &Map) -> BTreeSet<String> {
+pub(crate) fn nested_unpatchable(resource: Resource, inputs: &Map) -> BTreeSet<String> {
     let (object, mut found) = (Object::of(resource), BTreeSet::new());
     if may_have_unpatchable(object.marks()) {
         for (name, input) in inputs {

@@ -16,16 +16,16 @@ use crate::model::writes;
 use crate::state::write_only::is_all_write_only;
 
 /// A removed write-only input that had an effect.
-pub struct Removal {
+pub(crate) struct Removal {
     /// The path in the old inputs.
-    pub path: PropertyPath,
-    pub remedy: Remedy,
+    pub(crate) path: PropertyPath,
+    pub(crate) remedy: Remedy,
     /// The remaining write-only siblings that describe one thing with it, as a key does with its object version.
     /// Sending them again is the only way to state the removal.
-    pub siblings: Vec<&'static str>,
+    pub(crate) siblings: Vec<&'static str>,
 }
 
-pub enum Remedy {
+pub(crate) enum Remedy {
     /// Sending the other inputs is enough.
     None,
     /// Send this value instead.
@@ -35,7 +35,7 @@ pub enum Remedy {
 }
 
 /// Compares the stored inputs with the program's.
-pub fn find(resource: Resource, olds: &Map, news: &Map) -> Vec<Removal> {
+pub(crate) fn find(resource: Resource, olds: &Map, news: &Map) -> Vec<Removal> {
     let object = Object::of(resource);
     if !object.marks().below(Mark::WriteOnly) {
         return Vec::new();

@@ -46,7 +46,7 @@ impl CloudError {
         self.report.as_ref().map_or(&self.message, |report| &report.message)
     }
 
-    pub fn failed_hooks(&self) -> &[Hook] {
+    pub(crate) fn failed_hooks(&self) -> &[Hook] {
         self.report.as_ref().map_or(&[], |report| &report.failed_hooks)
     }
 

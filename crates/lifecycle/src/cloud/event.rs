@@ -94,7 +94,7 @@ impl Event {
     }
 
     /// Whether the request failed because the resource already existed.
-    pub fn is_collision(&self) -> bool {
+    pub(crate) fn is_collision(&self) -> bool {
         self.status == Status::Failed && self.code.as_deref().and_then(Conflict::of) == Some(Conflict::AlreadyExists)
     }
 

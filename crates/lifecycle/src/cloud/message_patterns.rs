@@ -73,7 +73,7 @@ pub const DELETION_PROTECTED: &[&str] = &[
 ];
 
 /// A delete is rejected because of the resource's contents.
-pub const NOT_EMPTY: &[&str] = &["not empty", "non-empty", "still contains", "contains recovery points"];
+pub(crate) const NOT_EMPTY: &[&str] = &["not empty", "non-empty", "still contains", "contains recovery points"];
 
 /// A read concerns a resource of another region: S3 lists the buckets of all regions. The code `PermanentRedirect` is not
 /// among these, because a denial quotes the resource's name, which may contain that word.
@@ -137,7 +137,7 @@ pub const TEMPORARY: &[&str] = &[
 pub const RECENTLY_DELETED: &[&str] = &["seconds after deleting", "deletedrecently"];
 
 /// The name of a deleted table bucket stays blocked for about ten minutes, which is longer than any retry window.
-pub const BLOCKED_AFTER_DELETE: &[&str] = &["transitional state because of a previous deletion"];
+pub(crate) const BLOCKED_AFTER_DELETE: &[&str] = &["transitional state because of a previous deletion"];
 
 /// OpenSearch rejected a service's request. A data access policy or an index takes up to a minute to come into effect;
 /// for the index, see aws/modern-data-architecture-accelerator#33.
@@ -235,19 +235,19 @@ pub const DENIALS: &[&str] = &[
 ];
 
 /// The credentials were rejected before any policy applied.
-pub const INVALID_TOKEN: &[&str] = &["security token included in the request", "invalid security token"];
+pub(crate) const INVALID_TOKEN: &[&str] = &["security token included in the request", "invalid security token"];
 
 /// A limit of the account, as opposed to one on the size of a resource.
-pub const QUOTA_REACHED: &[&str] = &["quota", "maximum number of"];
+pub(crate) const QUOTA_REACHED: &[&str] = &["quota", "maximum number of"];
 
 /// A policy denied the request explicitly.
-pub const EXPLICIT_DENIALS: &[&str] = &["explicit deny"];
+pub(crate) const EXPLICIT_DENIALS: &[&str] = &["explicit deny"];
 
 /// The message for a desired state that violates the schema.
 pub const INVALID_MODEL: &[&str] = &["model validation failed"];
 
 /// Phrases by which handlers reject a change that needs a replacement, under any error code.
-pub const NOT_UPDATABLE: &[&str] = &[
+pub(crate) const NOT_UPDATABLE: &[&str] = &[
     "not updatable",
     "not updateable",
     "not be updated",
@@ -271,14 +271,14 @@ pub const NOT_UPDATABLE: &[&str] = &[
 ];
 
 /// Parts of many messages, whose words may also be the names of properties.
-pub const BOILERPLATE: &[&str] =
+pub(crate) const BOILERPLATE: &[&str] =
     &["resource of type", "with identifier", "with parameters provided", "status code", "service:", "request id"];
 
 /// The message names the properties that an update can change, rather than one that it rejects.
-pub const LISTS_UPDATABLE: &[&str] = &["other than", "can be updated", "can be modified"];
+pub(crate) const LISTS_UPDATABLE: &[&str] = &["other than", "can be updated", "can be modified"];
 
 /// Whether the message reports a condition that may be over by the next call.
-pub fn may_pass(message: &str) -> bool {
+pub(crate) fn may_pass(message: &str) -> bool {
     let conditions = [THROTTLED, UNAVAILABLE, CONNECTION_FAILED, TEMPORARY, INVALID_TOKEN];
     conditions.into_iter().any(|patterns| contains_any(message, patterns))
 }

@@ -26,7 +26,7 @@ pub(super) fn is_name_and_arn(one: &str, other: &str) -> bool {
 }
 
 /// Whether the string is the name or the ARN of a KMS alias.
-pub fn is_key_alias(text: &str) -> bool {
+pub(crate) fn is_key_alias(text: &str) -> bool {
     text.starts_with("alias/") || (is_arn(text) && text.contains(":kms:") && text.contains(":alias/"))
 }
 
@@ -37,7 +37,7 @@ pub fn is_arn(text: &str) -> bool {
 
 /// Whether the program removed an ARN that is not in `live`, or changed a string to another with the same suffix. A
 /// bare name in `live` may then still refer to the old value.
-pub fn is_dropped(old: &Value, new: &Value, live: &Value) -> bool {
+pub(crate) fn is_dropped(old: &Value, new: &Value, live: &Value) -> bool {
     let indexed = OnceCell::new();
     old.any(&|part| {
         let Some(text) = part.as_str().filter(|text| is_arn(text) || text.len() <= MAX_LENGTH) else { return false };
@@ -116,7 +116,7 @@ fn strings(value: &Value) -> HashSet<&str> {
 }
 
 /// Whether `alias` is the name or ARN of a KMS alias that could refer to the key ARN `key`.
-pub fn may_be_alias_of(alias: &str, key: &str) -> bool {
+pub(crate) fn may_be_alias_of(alias: &str, key: &str) -> bool {
     let Some((scope, _)) =
         key.split_once(":key/").filter(|(scope, _)| scope.starts_with("arn:") && scope.contains(":kms:"))
     else {
@@ -131,7 +131,7 @@ pub fn may_be_alias_of(alias: &str, key: &str) -> bool {
 
 /// Whether `part` is a segment of two longer strings, neither of which contains the other, such as two aliases of one
 /// function. The segment cannot distinguish them.
-pub fn share_only_segment(part: &str, one: &str, other: &str) -> bool {
+pub(crate) fn share_only_segment(part: &str, one: &str, other: &str) -> bool {
     let has_segment = |text: &str| text != part && segments(text).any(|segment| segment == part);
     one != other && has_segment(one) && has_segment(other) && !one.contains(other) && !other.contains(one)
 }
@@ -142,7 +142,7 @@ fn segments(text: &str) -> impl Iterator<Item = &str> {
 
 /// Whether two strings share the suffix `tail` but differ before it, ignoring case. For example, `alias/k` and `key/k`
 /// are different keys.
-pub fn share_only_suffix(tail: &str, one: &str, other: &str) -> bool {
+pub(crate) fn share_only_suffix(tail: &str, one: &str, other: &str) -> bool {
     let (tail, one, other) = (tail.to_lowercase(), one.to_lowercase(), other.to_lowercase());
     has_tail(&one, &tail) && has_tail(&other, &tail) && !one.ends_with(&other) && !other.ends_with(&one)
 }

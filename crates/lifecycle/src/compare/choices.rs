@@ -8,7 +8,7 @@ use crate::model::marks::Mark;
 use crate::model::place::Object;
 
 /// The name of the only property of `input`, if a read could return it, and another input stands alone in `live`.
-pub fn displaced<'v>(input: &'v Map, live: &Map, object: Object) -> Option<&'v str> {
+pub(crate) fn displaced<'v>(input: &'v Map, live: &Map, object: Object) -> Option<&'v str> {
     let (own, other) = (only_property(input)?, only_property(live)?);
     let is_readable_input = |name| {
         let (property, place) = object.member(name);

@@ -7,7 +7,7 @@ use crate::model::marks::Mark;
 use crate::model::place::{Place, Shape};
 
 /// Whether a value is the schema's scalar default, or an object that contains only defaults.
-pub fn is_default(value: &Value, place: Place, property: Option<Property>) -> bool {
+pub(crate) fn is_default(value: &Value, place: Place, property: Option<Property>) -> bool {
     let value = value.unsecret();
     if let Some(text) = property.and_then(Property::default) {
         return equals_default(value, text);
@@ -27,7 +27,7 @@ pub fn is_default(value: &Value, place: Place, property: Option<Property>) -> bo
 /// Whether a program may drop this input without an effect, because it is the default.
 ///
 /// The presence of an object can select a feature, as `s3OriginConfig` does, so an updatable one is always removed.
-pub fn is_redundant(value: &Value, place: Place, property: Option<Property>) -> bool {
+pub(crate) fn is_redundant(value: &Value, place: Place, property: Option<Property>) -> bool {
     is_default(value, place, property)
         && (value.unsecret().as_object().is_none() || place.is_immutable() || place.touches(value, Mark::CreateOnly))
 }

@@ -12,7 +12,7 @@ use crate::model::convert::MAX_EXACT_INTEGER;
 /// Whether two unequal values are equivalent under `hint`. Unknowns never are.
 ///
 /// Version and ARN completion applies only against live values: making an input more specific is a change.
-pub fn same(hint: EqualityHint, one: &Value, other: &Value, against: Against) -> bool {
+pub(crate) fn same(hint: EqualityHint, one: &Value, other: &Value, against: Against) -> bool {
     let (one, other) = (one.unsecret(), other.unsecret());
     let strings = || Some((one.as_str()?, other.as_str()?));
     let compare_strings = |same: fn(&str, &str) -> bool| strings().is_some_and(|(one, other)| same(one, other));
@@ -33,7 +33,7 @@ pub fn same(hint: EqualityHint, one: &Value, other: &Value, against: Against) ->
 ///
 /// Services return numbers and booleans as strings, and older states stored them that way. For a union this applies
 /// only against live values, because the program may switch arms. For free-form values, see [`as_text`].
-pub fn is_text_of(ty: Type, one: &Value, other: &Value, against: Against) -> bool {
+pub(crate) fn is_text_of(ty: Type, one: &Value, other: &Value, against: Against) -> bool {
     match ty {
         Type::Integer | Type::Number | Type::Boolean | Type::String | Type::Enum(_) => {}
         Type::Union(_) if against.is_live() => {}
@@ -51,7 +51,7 @@ pub fn is_text_of(ty: Type, one: &Value, other: &Value, against: Against) -> boo
 }
 
 /// Converts a scalar to or from a string to match the declared type. Returns `None` if no conversion applies.
-pub fn as_declared(value: &Value, ty: Type) -> Option<Value> {
+pub(crate) fn as_declared(value: &Value, ty: Type) -> Option<Value> {
     match (ty, value) {
         (Type::Integer, Value::String(_)) => number(value).filter(|number| is_exact(*number)).map(Value::from),
         (Type::Number, Value::String(_)) => number(value).map(Value::from),

@@ -4,7 +4,7 @@ use super::transforms::Transforms;
 
 /// A path segment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Step<'p> {
+pub(crate) enum Step<'p> {
     /// A property name or map key.
     Key(&'p str),
     /// An array index.
@@ -29,27 +29,27 @@ impl<'p> InputPath<'p> {
     pub const NOWHERE: InputPath<'static> = InputPath { transforms: None, path: Path::From(&[]) };
 
     /// The root of inputs.
-    pub fn root(transforms: &'p Transforms<'p>) -> Self {
+    pub(crate) fn root(transforms: &'p Transforms<'p>) -> Self {
         Self::at(transforms, &[])
     }
 
     /// Returns the position at `steps` from the root.
-    pub fn at(transforms: &'p Transforms<'p>, steps: &'p [Step<'p>]) -> Self {
+    pub(crate) fn at(transforms: &'p Transforms<'p>, steps: &'p [Step<'p>]) -> Self {
         Self { transforms: Some(transforms), path: Path::From(steps) }
     }
 
     /// Descends by one segment.
-    pub fn step<'b>(&'b self, step: Step<'b>) -> InputPath<'b> {
+    pub(crate) fn step<'b>(&'b self, step: Step<'b>) -> InputPath<'b> {
         InputPath { transforms: self.transforms, path: Path::Below(&self.path, step) }
     }
 
     /// Descends to a property or map entry.
-    pub fn key<'b>(&'b self, key: &'b str) -> InputPath<'b> {
+    pub(crate) fn key<'b>(&'b self, key: &'b str) -> InputPath<'b> {
         self.step(Step::Key(key))
     }
 
     /// Descends to an array element.
-    pub fn index(&self, index: usize) -> InputPath<'_> {
+    pub(crate) fn index(&self, index: usize) -> InputPath<'_> {
         self.step(Step::Index(index))
     }
 
@@ -76,34 +76,34 @@ impl<'p> InputPath<'p> {
 
 /// The positions of both compared values.
 #[derive(Debug, Clone, Copy)]
-pub struct At<'p> {
+pub(crate) struct At<'p> {
     /// The first value.
-    pub first: InputPath<'p>,
+    pub(crate) first: InputPath<'p>,
     /// The second value.
-    pub second: InputPath<'p>,
+    pub(crate) second: InputPath<'p>,
 }
 
 impl<'p> At<'p> {
     /// Neither position is known.
-    pub const NOWHERE: At<'static> = At { first: InputPath::NOWHERE, second: InputPath::NOWHERE };
+    pub(crate) const NOWHERE: At<'static> = At { first: InputPath::NOWHERE, second: InputPath::NOWHERE };
 
     /// The positions for comparing an input with a live value.
-    pub fn live(first: InputPath<'p>) -> Self {
+    pub(crate) fn live(first: InputPath<'p>) -> Self {
         Self { first, second: InputPath::NOWHERE }
     }
 
     /// Descends to `key` on both sides.
-    pub fn key<'b>(&'b self, key: &'b str) -> At<'b> {
+    pub(crate) fn key<'b>(&'b self, key: &'b str) -> At<'b> {
         At { first: self.first.key(key), second: self.second.key(key) }
     }
 
     /// Descends to an element on each side.
-    pub fn indexes(&self, first: usize, second: usize) -> At<'_> {
+    pub(crate) fn indexes(&self, first: usize, second: usize) -> At<'_> {
         At { first: self.first.index(first), second: self.second.index(second) }
     }
 
     /// Descends to an element that either side may lack.
-    pub fn elements(&self, first: Option<usize>, second: Option<usize>) -> At<'_> {
+    pub(crate) fn elements(&self, first: Option<usize>, second: Option<usize>) -> At<'_> {
         At {
             first: first.map_or(InputPath::NOWHERE, |index| self.first.index(index)),
             second: second.map_or(InputPath::NOWHERE, |index| self.second.index(index)),

@@ -19,26 +19,10 @@ use value::Value;
 use super::bipartite::maximum_matching;
 
 /// The number of element comparisons for bipartite matching in one [`super::Comparison`].
-pub const BUDGET: usize = 65_536;
+pub(crate) const BUDGET: usize = 65_536;
 
 /// The comparisons that each element adds to the budget of its own list, so that a longer list gets the same pairs.
 pub(super) const BUDGET_PER_ELEMENT: usize = 16;
-
-/// Returns the matching index in `second` for each element of `first`. `eq` compares elements by index.
-///
-/// Elements that contain unknowns are never paired.
-pub fn pair(
-    first: &[&Value],
-    second: &[&Value],
-    budget: &Cell<usize>,
-    eq: impl Fn(usize, usize) -> bool,
-) -> Vec<Option<usize>> {
-    pair_within(
-        first,
-        second,
-        &Search { eq: &eq, sieve: &|_, _| None, budget, allowance: Cell::new(0), is_cut_short: &Cell::new(false) },
-    )
-}
 
 /// The means of the bipartite matching.
 pub(super) struct Search<'a> {
@@ -52,6 +36,7 @@ pub(super) struct Search<'a> {
     pub(super) is_cut_short: &'a Cell<bool>,
 }
 
+/// Returns the matching index in `second` for each element of `first`. Elements that contain unknowns are never paired.
 pub(super) fn pair_within(first: &[&Value], second: &[&Value], search: &Search<'_>) -> Vec<Option<usize>> {
     let eq = search.eq;
     let known = |item: &&Value| !item.contains_unknown();
@@ -194,7 +179,7 @@ pub(super) fn hash_of(value: impl Hash) -> u64 {
 }
 
 /// Hashes a value, ignoring secretness, list order and null properties.
-pub fn hash(value: &Value) -> u64 {
+pub(crate) fn hash(value: &Value) -> u64 {
     let mut hasher = FixedState::default().build_hasher();
     match value.unsecret() {
         Value::Null => {}
@@ -213,6 +198,19 @@ pub fn hash(value: &Value) -> u64 {
         Value::Asset(_) | Value::Archive(_) | Value::Reference(_) | Value::Secret(_) => 7.hash(&mut hasher),
     }
     hasher.finish()
+}
+
+/// [`pair_within`] without a sieve. `eq` compares elements by index.
+#[cfg(test)]
+pub(super) fn pair(
+    first: &[&Value],
+    second: &[&Value],
+    budget: &Cell<usize>,
+    eq: impl Fn(usize, usize) -> bool,
+) -> Vec<Option<usize>> {
+    let search =
+        Search { eq: &eq, sieve: &|_, _| None, budget, allowance: Cell::new(0), is_cut_short: &Cell::new(false) };
+    pair_within(first, second, &search)
 }
 
 #[cfg(test)]

@@ -7,17 +7,17 @@
 pub mod arn;
 mod bipartite;
 mod candidates;
-pub mod choices;
+pub(crate) mod choices;
 pub mod defaults;
 pub mod document;
-pub mod encodings;
-pub mod equivalence;
+pub(crate) mod encodings;
+pub(crate) mod equivalence;
 pub mod hints;
 pub mod input_context;
-pub mod matching;
+pub(crate) mod matching;
 pub mod pairing;
-pub mod policy;
-pub mod scalars;
+pub(crate) mod policy;
+pub(crate) mod scalars;
 mod sieve;
 pub mod transforms;
 
@@ -30,12 +30,12 @@ use crate::model::place::{Entries, Object, Place, Shape, present};
 use input_context::{At, InputPath};
 use sieve::Sieve;
 
-pub use defaults::is_default;
-pub use defaults::is_redundant;
+pub(crate) use defaults::is_default;
+pub(crate) use defaults::is_redundant;
 
 /// The role of the second value in a comparison.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Against {
+pub(crate) enum Against {
     /// Another desired value, which must have the same properties.
     Desired,
     /// A live value, which may have extra properties (but not extra map entries) and lacks write-only ones.
@@ -46,7 +46,7 @@ pub enum Against {
 
 impl Against {
     /// Whether the second value is a live value.
-    pub fn is_live(self) -> bool {
+    pub(crate) fn is_live(self) -> bool {
         match self {
             Self::Live(_) | Self::Exactly => true,
             Self::Desired => false,
@@ -65,7 +65,7 @@ pub enum Hidden {
 
 /// Whether secretness affects equality.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Secrecy {
+pub(crate) enum Secrecy {
     /// A secret equals only a secret.
     Counts,
     /// Secrets are compared by their plain values.
@@ -86,8 +86,8 @@ pub enum Leniency {
 /// The [`Leniency`] for each kind of input. A caller that raises one must warn about the edits that it does not send.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Tolerance {
-    pub immutable: Leniency,
-    pub updatable: Leniency,
+    pub(crate) immutable: Leniency,
+    pub(crate) updatable: Leniency,
 }
 
 impl Tolerance {
@@ -112,7 +112,7 @@ pub struct Comparison {
 
 impl Comparison {
     /// A comparison of two desired values.
-    pub fn desired(secrecy: Secrecy) -> Self {
+    pub(crate) fn desired(secrecy: Secrecy) -> Self {
         Self { against: Against::Desired, secrecy, names_match_arns: false, ..Self::live(Hidden::Missing) }
     }
 
@@ -129,13 +129,13 @@ impl Comparison {
     }
 
     /// Like [`Self::live`], but extra live properties are a difference.
-    pub fn exactly() -> Self {
+    pub(crate) fn exactly() -> Self {
         Self { against: Against::Exactly, ..Self::live(Hidden::Missing) }
     }
 
     /// Stops names from matching ARNs if the program changed an ARN, because a name could refer to the old or new one.
     /// Against a live value, that also turns off property transforms.
-    pub fn unless_arns_changed(self, changed: bool) -> Self {
+    pub(crate) fn unless_arns_changed(self, changed: bool) -> Self {
         Self { names_match_arns: self.names_match_arns && !changed, ..self }
     }
 
@@ -151,7 +151,7 @@ impl Comparison {
     }
 
     /// Like [`Self::matches`], and applies the rules that need the positions, such as property transforms.
-    pub fn matches_at(&self, first: &Value, second: &Value, place: Place, at: At<'_>) -> bool {
+    pub(crate) fn matches_at(&self, first: &Value, second: &Value, place: Place, at: At<'_>) -> bool {
         if self.secrecy == Secrecy::Counts && first.is_secret() != second.is_secret() {
             return false;
         }
@@ -160,7 +160,7 @@ impl Comparison {
     }
 
     /// Whether `live` already shows the edit from `old` to `new`.
-    pub fn finds_applied(
+    pub(crate) fn finds_applied(
         self,
         old: Option<&Value>,
         new: &Value,
@@ -273,12 +273,18 @@ impl Comparison {
     }
 
     /// Returns the matching index in `second` for each element of `first`.
-    pub fn pair(&self, first: &[Item<'_>], second: &[Item<'_>], element: Place, at: At<'_>) -> Vec<Option<usize>> {
+    pub(crate) fn pair(
+        &self,
+        first: &[Item<'_>],
+        second: &[Item<'_>],
+        element: Place,
+        at: At<'_>,
+    ) -> Vec<Option<usize>> {
         self.search((first, second), element, at, matching::pair_within)
     }
 
     /// Whether undoing some of these `partners` makes room for more pairs. No two free elements may match.
-    pub fn can_pair_more(
+    pub(crate) fn can_pair_more(
         &self,
         lists: (&[Item<'_>], &[Item<'_>]),
         partners: &[Option<usize>],
@@ -309,13 +315,13 @@ impl Comparison {
     }
 
     /// Whether the budget has ended a search for partners, so that two lists may match although they did not seem to.
-    pub fn was_cut_short(&self) -> bool {
+    pub(crate) fn was_cut_short(&self) -> bool {
         self.is_cut_short.get()
     }
 }
 
 /// Whether both are absent, or equal apart from secret marks.
-pub fn is_equal(one: Option<&Value>, other: Option<&Value>) -> bool {
+pub(crate) fn is_equal(one: Option<&Value>, other: Option<&Value>) -> bool {
     match one.zip(other) {
         Some((one, other)) => value::equality::equal_ignoring_secrets(one, other),
         None => one.or(other).is_none(),
@@ -328,7 +334,7 @@ pub fn is_equivalent(one: &Value, other: &Value, place: Place) -> bool {
 }
 
 /// Whether `live` has every readable value of `input`. No property transform applies.
-pub fn satisfies(input: &Value, live: &Value, place: Place) -> bool {
+pub(crate) fn satisfies(input: &Value, live: &Value, place: Place) -> bool {
     Comparison::live(Hidden::Assumed).matches(input, live, place)
 }
 
@@ -340,12 +346,12 @@ fn values<'v>(items: &[Item<'v>]) -> Vec<&'v Value> {
 pub type Item<'v> = (usize, &'v Value);
 
 /// Returns the elements of a list, except ignored tags.
-pub fn visible(items: &[Value], place: Place) -> Vec<Item<'_>> {
+pub(crate) fn visible(items: &[Value], place: Place) -> Vec<Item<'_>> {
     items.iter().enumerate().filter(|(_, item)| place.shows_item(item)).collect()
 }
 
 /// Whether a read shows only what two inputs share, as it does with `api` for `api:beta` and `api:live`.
-pub fn differ_in_dropped_qualifier([old, new]: [&Value; 2], live: &Value, place: Place) -> bool {
+pub(crate) fn differ_in_dropped_qualifier([old, new]: [&Value; 2], live: &Value, place: Place) -> bool {
     let qualifier = |input: &'_ Value| {
         let rest = input.unsecret().as_str()?.strip_prefix(live.unsecret().as_str()?)?;
         (rest.is_empty() || rest.starts_with(':')).then(|| rest.to_owned())

@@ -10,7 +10,7 @@ use value::Value;
 use crate::model::convert::MAX_EXACT_INTEGER;
 
 /// Whether `live` is the service's normalization of `input`.
-pub fn is_form_of(ty: Type, input: &Value, live: &Value) -> bool {
+pub(crate) fn is_form_of(ty: Type, input: &Value, live: &Value) -> bool {
     match (input.unsecret(), live.unsecret()) {
         (Value::Number(input), Value::Number(live)) => matches!(ty, Type::Number) && is_single_precision(*input, *live),
         (Value::String(input), Value::String(live)) => {
@@ -21,7 +21,7 @@ pub fn is_form_of(ty: Type, input: &Value, live: &Value) -> bool {
 }
 
 /// Whether the type is an enum or has an enum arm.
-pub fn is_listed(ty: Type) -> bool {
+pub(crate) fn is_listed(ty: Type) -> bool {
     match ty {
         Type::Union(arms) => arms.iter().any(|arm| matches!(arm, Type::Enum(_))),
         other => matches!(other, Type::Enum(_)),

@@ -9,7 +9,7 @@ pub fn not_offered(cfn_type: &str, region: &str, offered_in: &[&str]) -> String 
 }
 
 /// Lists the first few regions and counts the rest. Returns `None` for an empty list.
-pub fn offering(regions: &[&str]) -> Option<String> {
+pub(crate) fn offering(regions: &[&str]) -> Option<String> {
     if regions.is_empty() {
         return None;
     }

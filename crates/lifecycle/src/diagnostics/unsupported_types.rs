@@ -68,7 +68,7 @@ pub fn warning(resource: Resource) -> Option<String> {
 }
 
 /// Names what to use instead of a type: the equivalents in this package first.
-pub fn alternatives(cfn_type: &str, classic: Option<&str>) -> String {
+pub(crate) fn alternatives(cfn_type: &str, classic: Option<&str>) -> String {
     let other = match classic {
         Some(classic) => format!("{classic} from the aws provider"),
         None => "a provider that calls the service's own API".to_owned(),

@@ -2,5 +2,5 @@
 
 pub mod assets;
 pub mod autoname;
-pub mod python_keys;
+pub(crate) mod python_keys;
 pub mod validate;

@@ -7,7 +7,7 @@ use metadata::view::{Properties, Type, TypeList};
 use value::{Map, Value};
 
 /// Renames the keys of objects under a union, where all of them are properties of one arm.
-pub fn translate(properties: Properties, inputs: &mut Map) {
+pub(crate) fn translate(properties: Properties, inputs: &mut Map) {
     members(properties, inputs, false);
 }
 

@@ -65,7 +65,7 @@ pub fn is_stateful(cfn_type: &str) -> bool {
 }
 
 /// The class of a type's resources, some of which may have no [`class`].
-pub fn class_of_type(cfn_type: &str) -> Option<Class> {
+pub(crate) fn class_of_type(cfn_type: &str) -> Option<Class> {
     let index = STATEFUL.binary_search_by_key(&cfn_type, |(name, _)| name).ok()?;
     STATEFUL.get(index).map(|(_, class)| *class)
 }

@@ -11,16 +11,16 @@ impl IgnoreChanges {
         Self(paths.iter().filter_map(|path| PropertyPath::parse(path).ok()).filter(|path| !path.is_empty()).collect())
     }
 
-    pub fn paths(&self) -> &[PropertyPath] {
+    pub(crate) fn paths(&self) -> &[PropertyPath] {
         &self.0
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Whether the value at `path`, one around it or one inside it is ignored.
-    pub fn overlaps(&self, path: &PropertyPath) -> bool {
+    pub(crate) fn overlaps(&self, path: &PropertyPath) -> bool {
         self.0.iter().any(|ignored| ignored.contains(path) || path.contains(ignored))
     }
 
@@ -35,7 +35,7 @@ impl IgnoreChanges {
     }
 
     /// Whether `path` is ignored as a whole, or else every part of its value is.
-    pub fn covers_value(&self, path: &PropertyPath, value: Option<&Value>) -> bool {
+    pub(crate) fn covers_value(&self, path: &PropertyPath, value: Option<&Value>) -> bool {
         let covers_parts = || match value.map(Value::unsecret) {
             Some(Value::Object(members)) if !members.is_empty() => {
                 members.iter().all(|(name, member)| self.covers_value(&path.join(name.as_str()), Some(member)))
@@ -49,7 +49,7 @@ impl IgnoreChanges {
     }
 
     /// Whether `name[*]` is listed.
-    pub fn lists_entries_of(&self, name: &str) -> bool {
+    pub(crate) fn lists_entries_of(&self, name: &str) -> bool {
         self.0.contains(&PropertyPath::new().join(name).join("*"))
     }
 }

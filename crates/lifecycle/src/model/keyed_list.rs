@@ -10,14 +10,14 @@ use value::Value;
 use super::convert::ConvertError;
 
 /// Whether the type also admits a map, and an element has a key.
-pub fn is_map(ty: Type, items: &[Value]) -> bool {
+pub(crate) fn is_map(ty: Type, items: &[Value]) -> bool {
     let Type::Union(arms) = ty else { return false };
     arms.iter().any(|arm| matches!(arm, Type::Map(_)))
         && items.iter().any(|item| item.unsecret().get("mapKey").is_some())
 }
 
 /// Builds the map from the converted elements, each of which needs its own key.
-pub fn to_map(elements: Vec<Json>) -> Result<Json, ConvertError> {
+pub(crate) fn to_map(elements: Vec<Json>) -> Result<Json, ConvertError> {
     let count = elements.len();
     let entries = elements.into_iter().filter_map(|mut element| {
         let key = element.as_object_mut()?.remove("MapKey")?;

@@ -15,9 +15,9 @@ use super::names::NameRule;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rule {
     /// The path pattern that it applies to.
-    pub path: &'static str,
+    pub(crate) path: &'static str,
     /// Alternatives, joined by `$OR`.
-    pub expression: &'static str,
+    pub(crate) expression: &'static str,
 }
 
 /// An annotation of a path, as a bit.
@@ -44,7 +44,7 @@ const NO_NODE: u32 = u32::MAX;
 
 /// The compiled path lists of one resource.
 #[derive(Debug)]
-pub struct Marks {
+pub(crate) struct Marks {
     nodes: Vec<Node>,
     updatable: bool,
 }
@@ -65,7 +65,7 @@ struct Node {
 
 impl Marks {
     /// The marks of a resource; compiled on first use.
-    pub fn of(resource: Resource) -> &'static Self {
+    pub(crate) fn of(resource: Resource) -> &'static Self {
         static CACHE: OnceLock<RwLock<HashMap<usize, &'static Marks>>> = OnceLock::new();
         let cache = CACHE.get_or_init(RwLock::default);
         // Records are statics, so their addresses identify them for the lifetime of the process.
@@ -202,7 +202,7 @@ pub struct Cursor {
 
 /// The distance of a value from the nearest declared property.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Level {
+pub(crate) enum Level {
     Root,
     TopProperty,
     NestedProperty,
@@ -248,16 +248,16 @@ impl Cursor {
         Self { level: Level::Inner, is_in_collection: true, ..self.enter("*") }
     }
 
-    pub fn level(self) -> Level {
+    pub(crate) fn level(self) -> Level {
         self.level
     }
 
     /// Whether the value is a whole property, rather than a part of its list or map.
-    pub fn is_property(self) -> bool {
+    pub(crate) fn is_property(self) -> bool {
         matches!(self.level, Level::TopProperty | Level::NestedProperty)
     }
 
-    pub fn is_in_collection(self) -> bool {
+    pub(crate) fn is_in_collection(self) -> bool {
         self.is_in_collection
     }
 

@@ -11,28 +11,28 @@ include!(concat!(env!("OUT_DIR"), "/names.rs"));
 
 /// The rules of one type. `docs/schemas/names.json` explains the fields.
 #[derive(Debug)]
-pub struct NameRule {
+pub(crate) struct NameRule {
     cfn_type: &'static str,
     pattern: Option<&'static str>,
     /// The pattern of the service's API, which must match the whole name.
     service_pattern: Option<&'static str>,
     compiled: OnceLock<Vec<Pattern>>,
     excluded_by: &'static [&'static str],
-    pub nested: Option<&'static str>,
-    pub copy_of: Option<&'static str>,
-    pub zone_of: Option<&'static str>,
+    pub(crate) nested: Option<&'static str>,
+    pub(crate) copy_of: Option<&'static str>,
+    pub(crate) zone_of: Option<&'static str>,
 }
 
 impl NameRule {
-    pub fn of(resource: Resource) -> Option<&'static Self> {
+    pub(crate) fn of(resource: Resource) -> Option<&'static Self> {
         RULES.get(RULES.binary_search_by_key(&resource.cfn_type(), |rule| rule.cfn_type).ok()?)
     }
 
-    pub fn patterns(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn patterns(&self) -> impl Iterator<Item = &str> {
         self.pattern.into_iter().chain(self.service_pattern)
     }
 
-    pub fn accepts(&self, name: &str) -> bool {
+    pub(crate) fn accepts(&self, name: &str) -> bool {
         self.compiled().iter().all(|pattern| pattern.is_found(name) != Some(false))
     }
 
@@ -44,7 +44,7 @@ impl NameRule {
     }
 
     /// Whether an input rules out a generated name. An unknown counts as set, but does not match a `NAME=VALUE` rule.
-    pub fn is_excluded(&self, inputs: &Map) -> bool {
+    pub(crate) fn is_excluded(&self, inputs: &Map) -> bool {
         self.excluded_by.iter().chain(&self.nested).any(|input| match input.split_once('=') {
             Some((path, expected)) => value_at(inputs, path).and_then(Value::as_str) == Some(expected),
             None => value_at(inputs, input).is_some(),

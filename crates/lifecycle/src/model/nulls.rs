@@ -51,7 +51,7 @@ const NOT_DOCUMENTS: [&str; 33] = [
 ];
 
 /// Removes the nulls that mean "unset", also inside secrets. Emptied containers stay, to match stored inputs.
-pub fn remove_unset(resource: Resource, inputs: &mut Map) {
+pub(crate) fn remove_unset(resource: Resource, inputs: &mut Map) {
     if inputs.values().any(has_null) {
         UnsetRemover { resource, has_cfn_names: false }.members(inputs, resource.properties());
     }
@@ -72,12 +72,12 @@ pub fn remove_all(members: &mut Map) {
 }
 
 /// Removes every null inside a value.
-pub fn remove_inside(value: &mut Value) {
+pub(crate) fn remove_inside(value: &mut Value) {
     remove_null_children(value);
     value.each_child_mut(remove_inside);
 }
 
-pub fn has_null(value: &Value) -> bool {
+pub(crate) fn has_null(value: &Value) -> bool {
     value.any(&Value::is_null)
 }
 

@@ -93,7 +93,7 @@ impl Object {
     }
 
     /// The marks of the object itself.
-    pub fn marks(self) -> Cursor {
+    pub(crate) fn marks(self) -> Cursor {
         self.marks
     }
 }
@@ -105,12 +105,12 @@ impl Entries {
     }
 
     /// Whether a null entry differs from an absent one.
-    pub fn admits_null(self) -> bool {
+    pub(crate) fn admits_null(self) -> bool {
         matches!(self.ty, Type::Any)
     }
 
     /// Looks up an entry. A null counts only where it is data.
-    pub fn get<'v>(self, members: &'v Map, key: &str) -> Option<&'v Value> {
+    pub(crate) fn get<'v>(self, members: &'v Map, key: &str) -> Option<&'v Value> {
         members.get(key).filter(|value| self.admits_null() || !value.is_null())
     }
 }
@@ -143,50 +143,54 @@ impl Place {
     }
 
     /// Whether this is an entry or element of free-form JSON, where null differs from absent.
-    pub fn admits_null(self) -> bool {
+    pub(crate) fn admits_null(self) -> bool {
         matches!(self.ty, Type::Any) && self.name.is_none()
     }
 
     /// Whether `input` is the `{}` that the Go provider's import prints for a document whose content it cannot hold.
-    pub fn is_opaque_document(self, input: &Value) -> bool {
+    pub(crate) fn is_opaque_document(self, input: &Value) -> bool {
         let is_opaque = |ty: Type| matches!(ty, Type::Object(object) if object.properties().is_empty());
         input.unsecret().as_object().is_some_and(Map::is_empty)
             && (is_opaque(self.ty) || matches!(self.ty, Type::Union(arms) if arms.iter().any(is_opaque)))
     }
 
     /// Whether this is a map whose entries have declared properties.
-    pub fn is_map_of_objects(self) -> bool {
+    pub(crate) fn is_map_of_objects(self) -> bool {
         matches!(self.ty, Type::Map(entry) if matches!(entry.get(), Type::Object(_)))
     }
 
     /// Whether this is the resource's tags property, or a nested one that is named like it.
-    pub fn holds_tags(self) -> bool {
+    pub(crate) fn holds_tags(self) -> bool {
         self.tags.is_some() || self.name.is_some_and(|name| name == "tags" || name.ends_with("Tags"))
     }
 
     /// Whether an array here is unordered.
-    pub fn is_set(self) -> bool {
+    pub(crate) fn is_set(self) -> bool {
         self.tags.is_some() || self.marks.unordered()
     }
 
     /// Whether the map entry `key` is visible, that is, not an ignored tag.
-    pub fn shows(self, key: &str) -> bool {
+    pub(crate) fn shows(self, key: &str) -> bool {
         self.tags.is_none_or(|rules| !rules.hides(key))
     }
 
     /// Whether an element of a list here is visible, like [`Self::shows`].
-    pub fn shows_item(self, item: &Value) -> bool {
+    pub(crate) fn shows_item(self, item: &Value) -> bool {
         self.tags.is_none_or(|rules| !rules.hides_tag(item))
     }
 
     /// [`Self::shows_item`] for an element as the service returns it.
-    pub fn shows_json(self, item: &serde_json::Value) -> bool {
+    pub(crate) fn shows_json(self, item: &serde_json::Value) -> bool {
         self.tags.is_none_or(|rules| !rules.hides_json(item))
     }
 
     /// Normalizes two values for comparison. Null counts as absent, and so does a value that contains only ignored tags
     /// if the other side is absent.
-    pub fn sides<'v>(self, one: Option<&'v Value>, other: Option<&'v Value>) -> (Option<&'v Value>, Option<&'v Value>) {
+    pub(crate) fn sides<'v>(
+        self,
+        one: Option<&'v Value>,
+        other: Option<&'v Value>,
+    ) -> (Option<&'v Value>, Option<&'v Value>) {
         match (present(one), present(other)) {
             (Some(one), Some(other)) => (Some(one), Some(other)),
             (one, other) => (one.filter(|value| !self.hides_all(value)), other.filter(|value| !self.hides_all(value))),
@@ -228,12 +232,12 @@ impl Place {
     }
 
     /// Whether a value here is create-only or read-only.
-    pub fn is_fixed(self) -> bool {
+    pub(crate) fn is_fixed(self) -> bool {
         self.marks.covered(Mark::CreateOnly) || self.marks.covered(Mark::ReadOnly)
     }
 
     /// Whether values here can be equivalent despite a different structure, and so need a comparison as a whole.
-    pub fn is_document(self) -> bool {
+    pub(crate) fn is_document(self) -> bool {
         self.marks.hint() == Some(EqualityHint::JsonDocument)
             || self.marks.rewrite().is_some()
             || self.may_hold_policy()
@@ -242,24 +246,24 @@ impl Place {
 
     /// Whether keys may be CloudFormation or SDK names, because this is a union with an untyped arm, which comes first or
     /// stands beside an arm with declared properties.
-    pub fn accepts_cfn_names(self) -> bool {
+    pub(crate) fn accepts_cfn_names(self) -> bool {
         let Type::Union(arms) = self.ty else { return false };
         let untyped = arms.iter().position(|arm| matches!(arm, Type::Any));
         untyped.is_some_and(|position| position == 0 || arms.iter().any(holds_objects))
     }
 
     /// Whether a string here is an IP address or block, judging by the name of its property or list.
-    pub fn holds_addresses(self) -> bool {
+    pub(crate) fn holds_addresses(self) -> bool {
         self.marks.is_address || (matches!(self.ty, Type::String) && self.name.is_some_and(is_address_name))
     }
 
     /// Whether the property is a description, which services store as it is written.
-    pub fn is_description(self) -> bool {
+    pub(crate) fn is_description(self) -> bool {
         self.name.is_some_and(|name| name == "description" || name.ends_with("Description"))
     }
 
     /// Whether a value here may be a policy document, judging by its hint or by the name of a free-form property.
-    pub fn may_hold_policy(self) -> bool {
+    pub(crate) fn may_hold_policy(self) -> bool {
         match self.marks.hint() {
             Some(EqualityHint::PolicyDocument) => true,
             Some(_) => false,
@@ -284,7 +288,7 @@ impl Place {
     }
 
     /// Whether `value` contains anything create-only or read-only, which no patch may remove.
-    pub fn holds_fixed_value(self, value: &Value) -> bool {
+    pub(crate) fn holds_fixed_value(self, value: &Value) -> bool {
         self.touches(value, Mark::CreateOnly) || self.touches(value, Mark::ReadOnly)
     }
 
@@ -339,17 +343,17 @@ pub fn present(value: Option<&Value>) -> Option<&Value> {
 }
 
 /// The property or map entry `name`, also of a secret. A null counts as absent.
-pub fn member<'v>(parent: Option<&'v Value>, name: &str) -> Option<&'v Value> {
+pub(crate) fn member<'v>(parent: Option<&'v Value>, name: &str) -> Option<&'v Value> {
     present(parent?.unsecret().get(name))
 }
 
 /// The elements of a list, also of a secret one. Any other value has none.
-pub fn items(list: Option<&Value>) -> &[Value] {
+pub(crate) fn items(list: Option<&Value>) -> &[Value] {
     list.and_then(|list| list.unsecret().as_array()).unwrap_or_default()
 }
 
 /// The value under any number of secret marks.
-pub fn unsecret_mut(mut value: &mut Value) -> &mut Value {
+pub(crate) fn unsecret_mut(mut value: &mut Value) -> &mut Value {
     while let Value::Secret(inner) = value {
         value = inner;
     }
@@ -368,7 +372,7 @@ pub fn revealed(members: &Map) -> Map {
 }
 
 /// Returns the non-null value at a `/`-separated path, unwrapping its parents' secrets but not its own.
-pub fn lookup<'v>(members: &'v Map, path: &str) -> Option<&'v Value> {
+pub(crate) fn lookup<'v>(members: &'v Map, path: &str) -> Option<&'v Value> {
     let mut segments = path.split('/');
     let mut value = members.get(segments.next()?)?;
     for segment in segments {

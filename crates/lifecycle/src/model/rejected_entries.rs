@@ -9,18 +9,18 @@ use super::place::unsecret_mut;
 use super::updates::{self, EXCLUDED, NOT_IMPORTED, Row};
 
 /// Selects entries of one top-level list or map.
-pub struct Selector {
+pub(crate) struct Selector {
     row: &'static Row,
-    pub property: Property,
+    pub(crate) property: Property,
 }
 
 /// The entries that an update removes.
-pub fn excluded(resource: Resource) -> impl Iterator<Item = Selector> {
+pub(crate) fn excluded(resource: Resource) -> impl Iterator<Item = Selector> {
     selectors(&EXCLUDED, resource)
 }
 
 /// Removes the entries that a program should not copy from `imported` inputs, unless `program` lists them.
-pub fn omit_from_import(resource: Resource, imported: &mut Map, program: &Map) {
+pub(crate) fn omit_from_import(resource: Resource, imported: &mut Map, program: &Map) {
     for selector in all(resource) {
         let name = selector.property.name();
         let Some(value) = imported.get_mut(name).map(unsecret_mut) else { continue };
@@ -37,7 +37,7 @@ pub fn omit_from_import(resource: Resource, imported: &mut Map, program: &Map) {
 }
 
 /// The positions of such entries in the `value` of the top-level property `name`, unless `program` lists them.
-pub fn positions(resource: Resource, name: &str, value: &Value, program: &Map) -> Vec<Segment> {
+pub(crate) fn positions(resource: Resource, name: &str, value: &Value, program: &Map) -> Vec<Segment> {
     let selectors = all(resource).filter(|selector| selector.property.name() == name);
     selectors.flat_map(|selector| selector.unwritten(value, program)).collect()
 }
@@ -53,7 +53,7 @@ fn selectors(table: &'static [Row], resource: Resource) -> impl Iterator<Item = 
 
 impl Selector {
     /// The positions of the selected entries in the property's `value`, except those whose key `program` lists.
-    pub fn unwritten(&self, value: &Value, program: &Map) -> Vec<Segment> {
+    pub(crate) fn unwritten(&self, value: &Value, program: &Map) -> Vec<Segment> {
         let Row { entry: pattern, key, items, .. } = self.row;
         let written = program.get(self.property.name()).map(entries).unwrap_or_default();
 

@@ -8,7 +8,7 @@ use super::place::{Object, Shape, present, unsecret_mut};
 use super::updates::{self, EXCLUDED, Row};
 
 /// Removes them from the read of an import. It must still have its read-only values, on which a row may depend.
-pub fn omit_from_import(resource: Resource, live: &mut Map) {
+pub(crate) fn omit_from_import(resource: Resource, live: &mut Map) {
     for row in updates::rows(&EXCLUDED, resource).filter(|row| row.not_imported) {
         for path in row.paths {
             omit(row, path, Object::of(resource), live);

@@ -43,6 +43,6 @@ pub fn is_extension(token: &str) -> bool {
 }
 
 /// Whether a type token is that of a generated type of this package, which the built-in tables cover.
-pub fn is_built_in(token: &str) -> bool {
+pub(crate) fn is_built_in(token: &str) -> bool {
     token.starts_with("aws-native:") && !is_extension(token)
 }

@@ -16,14 +16,14 @@ const SUFFIXES: [&str; 3] = ["Status", "State", "Lifecycle"];
 const EVENT_PREFIXES: [&str; 2] = ["last", "latest"];
 
 /// A status that reports a failed write.
-pub struct FailedStatus<'a> {
+pub(crate) struct FailedStatus<'a> {
     output: &'a str,
     value: &'a str,
 }
 
 impl<'a> FailedStatus<'a> {
     /// Looks at the top-level outputs of a read that are not inputs.
-    pub fn of(resource: Resource, read: &'a Map) -> Option<Self> {
+    pub(crate) fn of(resource: Resource, read: &'a Map) -> Option<Self> {
         read.iter().filter(|(output, _)| is_status(resource, output)).find_map(|(output, value)| {
             let value = value.unsecret().as_str()?;
             is_failed(value).then_some(Self { output, value })

@@ -11,7 +11,7 @@ use value::{Map, Value};
 use super::place::{Object, present};
 
 /// The top-level inputs whose substitutions differ between `olds` and `news`, each with the name of those substitutions.
-pub fn stale_templates<'a>(resource: Resource, olds: &Map, news: &'a Map) -> Vec<(&'a str, &'static str)> {
+pub(crate) fn stale_templates<'a>(resource: Resource, olds: &Map, news: &'a Map) -> Vec<(&'a str, &'static str)> {
     let (object, mut templates) = (Object::of(resource), Vec::new());
     for name in resource.write_only().iter() {
         let Some(stem) = name.strip_suffix("Substitutions") else { continue };
@@ -34,7 +34,7 @@ pub fn stale_templates<'a>(resource: Resource, olds: &Map, news: &'a Map) -> Vec
 
 /// Returns `olds` with the placeholders blanked in the stale templates that `is_sent` selects, so that those count as
 /// changed. Returns `None` if there are none.
-pub fn invalidated(resource: Resource, olds: &Map, news: &Map, is_sent: impl Fn(&str) -> bool) -> Option<Map> {
+pub(crate) fn invalidated(resource: Resource, olds: &Map, news: &Map, is_sent: impl Fn(&str) -> bool) -> Option<Map> {
     let mut invalidated = None;
     for (template, _) in stale_templates(resource, olds, news).into_iter().filter(|(name, _)| is_sent(name)) {
         let olds = invalidated.get_or_insert_with(|| olds.clone());

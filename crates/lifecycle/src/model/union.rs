@@ -21,7 +21,7 @@ pub fn choose_cfn(arms: TypeList, model: &Json) -> Type {
 }
 
 /// Whether each object has a property that the other's arm does not declare.
-pub fn exclude_each_other(arms: TypeList, one: &Value, other: &Value) -> bool {
+pub(crate) fn exclude_each_other(arms: TypeList, one: &Value, other: &Value) -> bool {
     let (one, other) = (one.unsecret(), other.unsecret());
     let (Type::Object(of_one), Type::Object(of_other)) = (choose(arms, one), choose(arms, other)) else { return false };
     let has_undeclared = |value: &Value, properties: Properties| {

@@ -8,40 +8,40 @@ use super::place::{Object, Place, lookup};
 
 /// A row of any table. Paths use CloudFormation names, as in `Rules/*/Name`.
 #[derive(Debug)]
-pub struct Row {
+pub(crate) struct Row {
     cfn_type: &'static str,
-    pub paths: &'static [&'static str],
-    pub when: Option<&'static str>,
-    pub is: &'static [&'static str],
-    pub unless_changed: &'static [&'static str],
-    pub if_changed: &'static [&'static str],
-    pub if_ignored: bool,
-    pub on_change: bool,
-    pub assumed: bool,
-    pub one_time: bool,
-    pub tags_only: bool,
-    pub not_imported: bool,
+    pub(crate) paths: &'static [&'static str],
+    pub(crate) when: Option<&'static str>,
+    pub(crate) is: &'static [&'static str],
+    pub(crate) unless_changed: &'static [&'static str],
+    pub(crate) if_changed: &'static [&'static str],
+    pub(crate) if_ignored: bool,
+    pub(crate) on_change: bool,
+    pub(crate) assumed: bool,
+    pub(crate) one_time: bool,
+    pub(crate) tags_only: bool,
+    pub(crate) not_imported: bool,
     /// The only value that the row excludes, as JSON with CloudFormation names.
     value: Option<&'static str>,
     /// A lowercase word that AWS's refusal must have.
-    pub mentions: Option<&'static str>,
+    pub(crate) mentions: Option<&'static str>,
     /// A JSON value with CloudFormation names.
-    pub reset: Option<&'static str>,
-    pub advice: Option<&'static str>,
+    pub(crate) reset: Option<&'static str>,
+    pub(crate) advice: Option<&'static str>,
     /// What an update does by sending the paths again.
-    pub effect: Option<&'static str>,
-    pub entries: bool,
+    pub(crate) effect: Option<&'static str>,
+    pub(crate) entries: bool,
     /// The names and values by which the row selects entries of a list or map.
-    pub entry: &'static [(&'static str, &'static str)],
-    pub key: &'static str,
-    pub items: &'static [&'static str],
-    pub of: Option<&'static str>,
-    pub only: &'static [Only],
+    pub(crate) entry: &'static [(&'static str, &'static str)],
+    pub(crate) key: &'static str,
+    pub(crate) items: &'static [&'static str],
+    pub(crate) of: Option<&'static str>,
+    pub(crate) only: &'static [Only],
 }
 
 /// A kind of change to which a row is limited.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Only {
+pub(crate) enum Only {
     /// The resource has no value so far.
     First,
     Removal,
@@ -51,12 +51,12 @@ pub enum Only {
 
 impl Row {
     /// Whether this is the row's `value`, or the row names none.
-    pub fn selects(&self, json: &Json) -> bool {
+    pub(crate) fn selects(&self, json: &Json) -> bool {
         self.value.is_none_or(|text| text.parse::<Json>().is_ok_and(|value| value == *json))
     }
 
     /// Whether the inputs give the property `when` one of the values in `is`, or the row has no condition.
-    pub fn applies_to(&self, resource: Resource, inputs: &Map) -> bool {
+    pub(crate) fn applies_to(&self, resource: Resource, inputs: &Map) -> bool {
         self.when.is_none_or(|when| {
             match resolve(resource, when).and_then(|when| lookup(inputs, &when.path)).map(Value::unsecret) {
                 Some(Value::String(text)) => self.is.iter().any(|value| value.eq_ignore_ascii_case(text)),
@@ -71,23 +71,23 @@ impl Row {
 include!(concat!(env!("OUT_DIR"), "/updates.rs"));
 
 /// The rows of a table for one type.
-pub fn rows(table: &'static [Row], resource: Resource) -> impl Iterator<Item = &'static Row> {
+pub(crate) fn rows(table: &'static [Row], resource: Resource) -> impl Iterator<Item = &'static Row> {
     table.iter().filter(move |row| row.cfn_type == resource.cfn_type())
 }
 
 /// The paths of a table for one type, with their rows.
-pub fn targets(table: &'static [Row], resource: Resource) -> impl Iterator<Item = (&'static Row, Target)> {
+pub(crate) fn targets(table: &'static [Row], resource: Resource) -> impl Iterator<Item = (&'static Row, Target)> {
     rows(table, resource)
         .flat_map(move |row| row.paths.iter().filter_map(move |path| Some((row, resolve(resource, path)?))))
 }
 
 /// Whether a write-only input with this CloudFormation name only controls how a request runs.
-pub fn is_request_option(cfn_name: &str) -> bool {
+pub(crate) fn is_request_option(cfn_name: &str) -> bool {
     REQUEST_OPTIONS.iter().any(|pattern| matches_name(pattern, cfn_name))
 }
 
 /// Whether a value with this SDK name protects the resource or its data.
-pub fn protects(name: &str) -> bool {
+pub(crate) fn protects(name: &str) -> bool {
     let starts = |word: &str| name.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word));
     PROTECTIVE.iter().any(|word| name.contains(word) || starts(word))
 }
@@ -97,15 +97,15 @@ fn matches_name(pattern: &str, name: &str) -> bool {
 }
 
 /// The property that a row's path names.
-pub struct Target {
+pub(crate) struct Target {
     /// The path with SDK names.
-    pub path: String,
-    pub property: Property,
-    pub place: Place,
+    pub(crate) path: String,
+    pub(crate) property: Property,
+    pub(crate) place: Place,
 }
 
 /// Resolves a row's path. Returns `None` if this version of the type lacks it.
-pub fn resolve(resource: Resource, path: &str) -> Option<Target> {
+pub(crate) fn resolve(resource: Resource, path: &str) -> Option<Target> {
     let mut segments = path.split('/');
     let mut property = resource.properties().get_cfn(segments.next()?)?;
     let (mut path, mut place) = (property.name().to_owned(), Object::of(resource).place(property));

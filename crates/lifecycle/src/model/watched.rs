@@ -13,14 +13,14 @@ pub enum Kind {
 }
 
 #[derive(Debug, Clone, Copy)]
-pub struct Row {
-    pub kind: Kind,
+pub(crate) struct Row {
+    pub(crate) kind: Kind,
     cfn_type: &'static str,
     /// CloudFormation names, which differ from the SDK's only in case.
-    pub path: &'static str,
+    pub(crate) path: &'static str,
 }
 
-pub fn of(cfn_type: &str) -> Vec<Row> {
+pub(crate) fn of(cfn_type: &str) -> Vec<Row> {
     TABLE
         .lines()
         .filter(|line| line.contains(cfn_type))
@@ -30,7 +30,7 @@ pub fn of(cfn_type: &str) -> Vec<Row> {
 }
 
 /// Whether a type is a boolean or an enum, which may accept other strings too.
-pub fn is_switch(ty: Type) -> bool {
+pub(crate) fn is_switch(ty: Type) -> bool {
     match ty {
         Type::Union(arms) => {
             arms.iter().any(is_switch) && arms.iter().all(|it| is_switch(it) || matches!(it, Type::String))

@@ -21,12 +21,12 @@ const DELETE_OPTIONS: [&str; 10] = [
 
 /// A top-level input that a handler needs, but that Cloud Control does not pass to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct UnseenInput {
+pub(crate) struct UnseenInput {
     cfn_type: &'static str,
-    pub property: &'static str,
+    pub(crate) property: &'static str,
     /// The value that the handler assumes instead.
     assumed: Option<&'static str>,
-    pub advice: &'static str,
+    pub(crate) advice: &'static str,
 }
 
 impl UnseenInput {
@@ -46,28 +46,28 @@ impl UnseenInput {
 }
 
 /// The inputs that are meant for the delete handler, which never receives them.
-pub fn delete_only(cfn_type: &str, inputs: &Map) -> Vec<UnseenInput> {
+pub(crate) fn delete_only(cfn_type: &str, inputs: &Map) -> Vec<UnseenInput> {
     set_in(&DELETE_ONLY, cfn_type, inputs)
 }
 
 /// Whether only the delete handler uses this top-level input.
-pub fn is_delete_only(cfn_type: &str, property: &str) -> bool {
+pub(crate) fn is_delete_only(cfn_type: &str, property: &str) -> bool {
     DELETE_ONLY.iter().any(|row| row.cfn_type == cfn_type && row.property.eq_ignore_ascii_case(property))
 }
 
 /// Whether the `aws` package controls a delete with an input of this name, in camelCase or snake_case.
-pub fn is_delete_option(name: &str) -> bool {
+pub(crate) fn is_delete_option(name: &str) -> bool {
     let name = name.replace('_', "");
     DELETE_OPTIONS.iter().any(|option| option.eq_ignore_ascii_case(&name))
 }
 
 /// What a delete leaves behind, as the words that follow "a delete".
-pub fn delete_effect(cfn_type: &str) -> Option<&'static str> {
+pub(crate) fn delete_effect(cfn_type: &str) -> Option<&'static str> {
     DELETES.iter().find(|(name, _)| *name == cfn_type).map(|(_, effect)| *effect)
 }
 
 /// The inputs that keep every read from finding the resource.
-pub fn unreadable(cfn_type: &str, inputs: &Map) -> Vec<UnseenInput> {
+pub(crate) fn unreadable(cfn_type: &str, inputs: &Map) -> Vec<UnseenInput> {
     set_in(&UNREADABLE, cfn_type, inputs)
 }
 
@@ -91,25 +91,25 @@ pub fn has_data_access_policy(cfn_type: &str) -> bool {
 }
 
 /// Whether a resource stays broken after its create has failed, although no read shows that.
-pub fn is_irreparable(cfn_type: &str) -> bool {
+pub(crate) fn is_irreparable(cfn_type: &str) -> bool {
     IRREPARABLE.contains(&cfn_type)
 }
 
 /// Whether a top-level output is the status of something other than the resource.
-pub fn is_unrelated_status(cfn_type: &str, output: &str) -> bool {
+pub(crate) fn is_unrelated_status(cfn_type: &str, output: &str) -> bool {
     // An extension resource has CloudFormation's names.
     let mut names = UNRELATED_STATUSES.iter().filter(|(name, _)| *name == cfn_type).flat_map(|(_, names)| *names);
     names.any(|name| name.eq_ignore_ascii_case(output))
 }
 
 /// Whether AWS returns -1 for the number with this SDK name where that has no meaning, whatever it was given.
-pub fn may_be_inapplicable(cfn_type: &str, property: &str) -> bool {
+pub(crate) fn may_be_inapplicable(cfn_type: &str, property: &str) -> bool {
     has_entry(&INAPPLICABLE, cfn_type, property)
 }
 
 /// Whether AWS may store another value than it was given for a number, boolean or enum with this SDK name, at any
 /// depth.
-pub fn is_adjusted(cfn_type: &str, property: &str) -> bool {
+pub(crate) fn is_adjusted(cfn_type: &str, property: &str) -> bool {
     has_entry(&ADJUSTED, cfn_type, property)
 }
 
@@ -119,17 +119,17 @@ pub fn is_extended(cfn_type: &str, property: &str) -> bool {
 }
 
 /// Whether an unlisted entry of an [extended](is_extended) property is as likely to be a person's as AWS's.
-pub fn is_extended_by_users(cfn_type: &str, property: &str) -> bool {
+pub(crate) fn is_extended_by_users(cfn_type: &str, property: &str) -> bool {
     has_entry(&EXTENDED_BY_USERS, cfn_type, property)
 }
 
 /// The top-level lists to which only AWS can add a key.
-pub fn attribute_lists(cfn_type: &str) -> &'static [&'static str] {
+pub(crate) fn attribute_lists(cfn_type: &str) -> &'static [&'static str] {
     ATTRIBUTES.iter().find(|(name, _)| *name == cfn_type).map_or(&[][..], |(_, properties)| properties)
 }
 
 /// The write-only inputs whose content a read returns under another name, each with that name.
-pub fn echoes(cfn_type: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
+pub(crate) fn echoes(cfn_type: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
     ECHOES.iter().filter(move |(name, ..)| *name == cfn_type).map(|(_, input, output)| (*input, *output))
 }
 

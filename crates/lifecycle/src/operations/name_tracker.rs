@@ -7,7 +7,7 @@ use crate::model::requests::{CheckRequest, EngineNamingMode};
 use crate::records::Records;
 
 /// Tracks the name of one resource across Check.
-pub struct NameTracker<'a> {
+pub(crate) struct NameTracker<'a> {
     records: &'a dyn Records,
     urn: String,
     property: &'a str,
@@ -17,7 +17,7 @@ pub struct NameTracker<'a> {
 impl<'a> NameTracker<'a> {
     /// Call before Check. Supplies the journaled name as the old value of `property`, unless the old or new inputs have
     /// a name, or the engine enforces one or disables autonaming.
-    pub fn begin(records: &'a dyn Records, property: &'a str, request: &mut CheckRequest) -> Self {
+    pub(crate) fn begin(records: &'a dyn Records, property: &'a str, request: &mut CheckRequest) -> Self {
         let has_name = |inputs: &Map| inputs.get(property).is_some_and(|name| !name.unsecret().is_null());
         let mode = request.naming.as_ref().map(|naming| naming.mode);
         let origin = match (has_name(&request.news), has_name(&request.olds), mode) {
@@ -34,7 +34,7 @@ impl<'a> NameTracker<'a> {
     }
 
     /// Call after Check. Records the name and its origin.
-    pub fn end(self, inputs: &Map) {
+    pub(crate) fn end(self, inputs: &Map) {
         let Self { records, urn, property, origin } = self;
         let name = inputs.get(property).cloned();
         let name = name.map(|name| CheckedName { property: property.to_owned(), name, origin });

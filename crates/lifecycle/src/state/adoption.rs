@@ -46,7 +46,7 @@ pub struct Adoption {
 
 impl Adoption {
     /// `live` is the latest read. It also has the alternatives that the import omitted and the program may use.
-    pub fn of_import(resource_type: ResourceType, imported: &Map, live: &Map, program: &Map) -> Self {
+    pub(crate) fn of_import(resource_type: ResourceType, imported: &Map, live: &Map, program: &Map) -> Self {
         let mut adoption = Self::new(resource_type, imported, program);
         let complete = with_alternatives(imported, live, Object::of(resource_type));
         if complete != *imported {

@@ -25,7 +25,7 @@ pub fn mark(type_name: &str, properties: &mut Map) {
 }
 
 /// Marks a program's credentials: those of the table, and the other declared strings that are named like one.
-pub fn mark_inputs(resource: Resource, inputs: &mut Map) {
+pub(crate) fn mark_inputs(resource: Resource, inputs: &mut Map) {
     mark(resource.cfn_type(), inputs);
     let has_name = |members: &Map| members.keys().any(|name| detector::is_credential_name(name));
     if has_name(inputs) || inputs.values().any(|input| input.any(&|part| part.as_object().is_some_and(has_name))) {

@@ -15,7 +15,7 @@ use crate::diagnostics::redact;
 use crate::model::writes;
 
 /// Marks the values in `live` that repeat a secret of `inputs`.
-pub fn mark(cfn_type: &str, inputs: &Map, live: &mut Map) {
+pub(crate) fn mark(cfn_type: &str, inputs: &Map, live: &mut Map) {
     mark_if(cfn_type, |input| named(inputs, input).is_some_and(Value::contains_secret), live);
 }
 

@@ -10,7 +10,7 @@ use crate::compare::hints;
 use crate::model::updates::{self, GROWING};
 
 /// Whether this top-level input can only grow.
-pub fn has(resource: Resource, name: &str) -> bool {
+pub(crate) fn has(resource: Resource, name: &str) -> bool {
     updates::targets(&GROWING, resource).any(|(_, target)| target.path == name)
 }
 

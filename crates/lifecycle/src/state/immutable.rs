@@ -17,7 +17,7 @@ use crate::model::place::{Object, Place, Shape, lookup, present, unsecret_mut};
 use crate::model::resource_type::ResourceType;
 
 /// Whether a read of the same resource can show another value for an immutable part of this top-level input.
-pub fn can_drift(resource: Resource, name: &str) -> bool {
+pub(crate) fn can_drift(resource: Resource, name: &str) -> bool {
     let (property, place) = Object::of(resource).member(name);
     let is_name = resource.primary_identifier().iter().any(|path| path == name)
         || resource.auto_name().is_some_and(|spec| spec.property == name);
@@ -31,7 +31,7 @@ pub(super) fn any_can_drift(resource: Resource) -> bool {
 }
 
 /// Restores the immutable parts of `inputs` in `refreshed`, and those that have [grown](growing). Returns their paths.
-pub fn keep(inputs: &Map, refreshed: &mut Map, resource_type: ResourceType) -> Vec<String> {
+pub(crate) fn keep(inputs: &Map, refreshed: &mut Map, resource_type: ResourceType) -> Vec<String> {
     let mut paths = follow(inputs, refreshed, inputs, Object::of(resource_type));
     // The change of a nested name replaces too, although no schema says so.
     if let Some(path) = NameRule::of(resource_type.resource).and_then(|rule| rule.nested)

@@ -66,7 +66,7 @@ pub(super) fn is_placeholder(value: &Value, place: Place) -> bool {
 }
 
 /// Applies [`project`] to one value. Returns `None` if that empties it.
-pub fn project_value(value: &Value, place: Place) -> Option<Value> {
+pub(crate) fn project_value(value: &Value, place: Place) -> Option<Value> {
     if place.marks.covered(Mark::ReadOnly) || place.is_write_only() || value.is_null() {
         return None;
     }
@@ -140,7 +140,7 @@ fn is_empty_container(value: &Value) -> bool {
 }
 
 /// Returns the paths of the write-only inputs that are missing from `live`, and of all those inside lists.
-pub fn unreadable(live: &Map, resource_type: impl Into<ResourceType>) -> Vec<&'static str> {
+pub(crate) fn unreadable(live: &Map, resource_type: impl Into<ResourceType>) -> Vec<&'static str> {
     let resource_type = resource_type.into();
     let object = Object::of(resource_type);
     let is_input = |path: &&str| {

@@ -25,7 +25,7 @@ pub fn is_mask(value: &Value) -> bool {
 }
 
 /// Whether `live` masks all of `input`, or a part as in `https://user:****@host`. No input that is a mask is masked.
-pub fn hides(input: &Value, live: &Value) -> bool {
+pub(crate) fn hides(input: &Value, live: &Value) -> bool {
     let (input, live) = (input.unsecret(), live.unsecret());
     let is_partly_hidden = || input.as_str().zip(live.as_str()).is_some_and(|(input, live)| fits(input, live));
     input != live && !is_mask(input) && (is_mask(live) || is_partly_hidden())
@@ -40,19 +40,19 @@ fn fits(input: &str, live: &str) -> bool {
 }
 
 /// Whether a live value can have masks. Many settings are named like a policy, so only statements make it one.
-pub fn is_maskable(place: Place, live: &Value) -> bool {
+pub(crate) fn is_maskable(place: Place, live: &Value) -> bool {
     let live = live.unsecret();
     let has_statements = || live.get(STATEMENT).is_some() || live.as_str().is_some_and(|text| text.contains(STATEMENT));
     !(place.holds_tags() || (place.may_hold_policy() && has_statements()))
 }
 
 /// A quick test that spares most values the traversal.
-pub fn may_have_any(value: &Value) -> bool {
+pub(crate) fn may_have_any(value: &Value) -> bool {
     value.any(&|part| part.as_str().is_some_and(|text| text == REDACTED || text.contains(STARS)))
 }
 
 /// [`may_have_any`] for a model.
-pub fn is_in(model: &Json) -> bool {
+pub(crate) fn is_in(model: &Json) -> bool {
     match model {
         Json::String(text) => text == REDACTED || text.contains(STARS),
         Json::Array(items) => items.iter().any(is_in),
@@ -62,17 +62,17 @@ pub fn is_in(model: &Json) -> bool {
 }
 
 /// Replaces the masks in `live` with the values of `inputs`.
-pub fn fill(inputs: &Map, live: &mut Map, object: Object) {
+pub(crate) fn fill(inputs: &Map, live: &mut Map, object: Object) {
     Search::default().root(inputs, live, object);
 }
 
 /// [`fill`] for a borrowed read.
-pub fn filled<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
+pub(crate) fn filled<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
     Search::default().copy(inputs, live, object)
 }
 
 /// Like [`filled`], without secret marks.
-pub fn filled_plain<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
+pub(crate) fn filled_plain<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
     Search { is_plain: true, ..Search::default() }.copy(inputs, live, object)
 }
 
@@ -82,7 +82,7 @@ pub(super) fn filled_if_immutable<'m>(inputs: &Map, live: &'m Map, object: Objec
 }
 
 /// Like [`filled`], and removes the masks for which `inputs` has no value, so that none can become an input.
-pub fn resolved<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
+pub(crate) fn resolved<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
     Search { removes: true, ..Search::default() }.copy(inputs, live, object)
 }
 
@@ -102,7 +102,7 @@ pub(super) fn hidden(inputs: &Map, live: &Map, object: Object) -> Map {
 }
 
 /// The paths of the updatable masks for which `inputs` has no value, as far as the paths are not secret.
-pub fn unknown(inputs: &Map, live: &Map, object: Object) -> Vec<String> {
+pub(crate) fn unknown(inputs: &Map, live: &Map, object: Object) -> Vec<String> {
     let mut search = Search::default();
     search.copy(inputs, live, object);
     search.unknown.dedup();

@@ -16,27 +16,27 @@
 pub mod adoption;
 mod confirmable;
 pub mod credentials;
-pub mod echoes;
+pub(crate) mod echoes;
 mod expected;
 mod formats;
-pub mod growing;
-pub mod immutable;
+pub(crate) mod growing;
+pub(crate) mod immutable;
 pub mod import;
-pub mod last_write;
+pub(crate) mod last_write;
 pub mod masks;
-pub mod omitted;
-pub mod origins;
+pub(crate) mod omitted;
+pub(crate) mod origins;
 pub mod outline;
-pub mod reads;
+pub(crate) mod reads;
 pub mod refresh;
 pub mod secrets;
 pub mod shared_lists;
 pub mod stored;
-pub mod unapplied;
+pub(crate) mod unapplied;
 mod unapplied_writes;
-pub mod unlisted;
+pub(crate) mod unlisted;
 mod unmarked;
-pub mod write_only;
+pub(crate) mod write_only;
 
 use std::collections::BTreeSet;
 
@@ -76,7 +76,7 @@ fn owned(live: &[Value], place: Place) -> Vec<Value> {
 }
 
 /// Whether a value is an empty list, object or string, which services omit.
-pub fn is_empty(value: &Value) -> bool {
+pub(crate) fn is_empty(value: &Value) -> bool {
     match value {
         Value::Array(items) => items.is_empty(),
         Value::Object(members) => members.is_empty(),

@@ -23,32 +23,32 @@ use crate::model::resource_type::ResourceType;
 use crate::model::watched::{self, Kind, Row};
 
 /// It has no `Debug`, because the old value may be an unmarked secret.
-pub struct Change {
+pub(crate) struct Change {
     /// Property names.
     names: Vec<String>,
     place: Place,
     old: Option<Value>,
     /// What has happened in AWS.
-    pub kind: ChangeKind,
+    pub(crate) kind: ChangeKind,
 }
 
 impl Change {
-    pub fn path(&self) -> PropertyPath {
+    pub(crate) fn path(&self) -> PropertyPath {
         self.names.iter().map(|name| name.as_str().into()).collect()
     }
 
     /// The top-level property.
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         self.names.first().map_or("", String::as_str)
     }
 
     /// Whether two reads of the value mean the same.
-    pub fn is_same(&self, one: &Value, other: &Value) -> bool {
+    pub(crate) fn is_same(&self, one: &Value, other: &Value) -> bool {
         is_equivalent(one, other, self.place)
     }
 
     /// Puts the old value back into a read.
-    pub fn undo(&self, mut members: &mut Map) {
+    pub(crate) fn undo(&self, mut members: &mut Map) {
         let Some((last, parents)) = self.names.split_last() else { return };
         for name in parents {
             let parent = unsecret_mut(members.entry(name.clone()).or_insert_with(|| Map::new().into()));
@@ -62,7 +62,7 @@ impl Change {
     }
 }
 
-pub fn changes(resource_type: ResourceType, program: &Map, Reads { earlier, live }: Reads<'_>) -> Vec<Change> {
+pub(crate) fn changes(resource_type: ResourceType, program: &Map, Reads { earlier, live }: Reads<'_>) -> Vec<Change> {
     if earlier == live {
         return Vec::new();
     }

@@ -19,7 +19,7 @@ use crate::model::place::{Object, Place, Shape, present};
 
 /// The origins of the unwritten values at and below one path.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Origins {
+pub(crate) enum Origins {
     Filled,
     Foreign,
     /// The properties, or the indexes of a list, that have a foreign value. Never empty.
@@ -28,7 +28,7 @@ pub enum Origins {
 
 /// What happened between two reads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Cause {
+pub(crate) enum Cause {
     OurWrite,
     Unknown,
 }
@@ -43,14 +43,14 @@ struct Versions<'a> {
 
 impl Origins {
     /// Anything but an object counts as foreign, which protects the value.
-    pub fn parse(stored: &Value) -> Self {
+    pub(crate) fn parse(stored: &Value) -> Self {
         match stored.as_object() {
             Some(parts) => Self::of_parts(parts.iter().map(|(name, part)| (name.clone(), Self::parse(part)))),
             None => Self::Foreign,
         }
     }
 
-    pub fn serialize(&self) -> Value {
+    pub(crate) fn serialize(&self) -> Value {
         match self {
             Self::Filled => Map::new().into(),
             Self::Foreign => true.into(),
@@ -59,7 +59,7 @@ impl Origins {
     }
 
     /// The origins below a property, or below a list element with this index.
-    pub fn part(&self, name: &str) -> &Self {
+    pub(crate) fn part(&self, name: &str) -> &Self {
         match self {
             Self::Filled | Self::Foreign => self,
             Self::Parts(parts) => parts.get(name).unwrap_or(&Self::Filled),
@@ -67,12 +67,12 @@ impl Origins {
     }
 
     /// Moves the origins of the read `earlier` to the read `live`.
-    pub fn follow(&self, object: Object, reads: (&Map, &Map), inputs: &Map, cause: Cause) -> Self {
+    pub(crate) fn follow(&self, object: Object, reads: (&Map, &Map), inputs: &Map, cause: Cause) -> Self {
         self.follow_members(Shape::Declared(object), reads, inputs, cause)
     }
 
     /// Whether any unwritten value in `live` is filled in. If not, the record tells no more than its absence.
-    pub fn has_filled_value(&self, object: Object, live: &Map, inputs: &Map) -> bool {
+    pub(crate) fn has_filled_value(&self, object: Object, live: &Map, inputs: &Map) -> bool {
         *self != Self::Foreign && *self != Self::Foreign.follow(object, (live, live), inputs, Cause::Unknown)
     }
 

@@ -28,7 +28,7 @@ const MAX_DEPTH: usize = 16;
 pub struct Outline(Map);
 
 impl Outline {
-    pub fn of(inputs: &Map, object: Object) -> Self {
+    pub(crate) fn of(inputs: &Map, object: Object) -> Self {
         Self(outline(inputs, Shape::Declared(object), MAX_DEPTH))
     }
 
@@ -41,7 +41,7 @@ impl Outline {
         Self(stored.unsecret().as_object().cloned().unwrap_or_default())
     }
 
-    pub fn serialize(self) -> Value {
+    pub(crate) fn serialize(self) -> Value {
         self.0.into()
     }
 
@@ -62,7 +62,7 @@ impl Outline {
     }
 
     /// The paths of the leaves.
-    pub fn paths(&self) -> Vec<PropertyPath> {
+    pub(crate) fn paths(&self) -> Vec<PropertyPath> {
         leaves(&self.0, &PropertyPath::new())
     }
 

@@ -8,7 +8,7 @@ use crate::compare::satisfies;
 use crate::model::place::{Place, present};
 
 /// Whether two reads have the same writable values, apart from what a refresh accepts, such as the order of a set.
-pub fn are_same(one: &Value, other: &Value, place: Place) -> bool {
+pub(crate) fn are_same(one: &Value, other: &Value, place: Place) -> bool {
     if equal_ignoring_secrets(one, other) {
         return true;
     }
@@ -23,7 +23,7 @@ pub fn are_same(one: &Value, other: &Value, place: Place) -> bool {
 }
 
 /// The value at a path, also inside secrets.
-pub fn value_at<'m>(members: &'m Map, path: &PropertyPath) -> Option<&'m Value> {
+pub(crate) fn value_at<'m>(members: &'m Map, path: &PropertyPath) -> Option<&'m Value> {
     let (Segment::Key(name), rest) = path.segments().split_first()? else { return None };
     present(rest.iter().try_fold(members.get(name)?, |value, step| match step {
         Segment::Key(key) => value.unsecret().get(key),

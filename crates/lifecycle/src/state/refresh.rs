@@ -44,9 +44,9 @@ pub struct Refreshed {
     /// The inputs to record.
     pub inputs: Map,
     /// Property transforms that failed to parse.
-    pub unreadable: Vec<Rule>,
+    pub(crate) unreadable: Vec<Rule>,
     /// Whether the budget for property transforms was exhausted.
-    pub rules_ended: bool,
+    pub(crate) rules_ended: bool,
 }
 
 /// Refreshes `inputs` from `live`, which must have its secret marks. `returned` holds the values that earlier reads had or should have had.
@@ -60,7 +60,7 @@ pub fn refresh(resource_type: impl Into<ResourceType>, inputs: &Map, live: &Map,
 }
 
 /// Refreshes one value inside the inputs. Returns `None` if it was removed in AWS.
-pub fn part(
+pub(crate) fn part(
     input: &Value,
     live: Option<&Value>,
     returned: Option<&Value>,

@@ -49,7 +49,7 @@ pub fn map_keys(properties: &Map, object: Object) -> Map {
 }
 
 /// [`mark`] for one value.
-pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
+pub(crate) fn mark_value(input: &Value, live: &mut Value, place: Place) {
     if live.is_null() || !input.contains_secret() {
         return;
     }
@@ -89,7 +89,7 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
 }
 
 /// Marks the former secrets that a read after an update still returns, although the new inputs no longer have them.
-pub fn mark_former(old_inputs: &Map, old_outputs: &Map, news: &Map, live: &mut Map) {
+pub(crate) fn mark_former(old_inputs: &Map, old_outputs: &Map, news: &Map, live: &mut Map) {
     for (name, actual) in live.iter_mut().filter(|(_, actual)| !actual.is_secret()) {
         let (old, new) = (old_inputs.get(name), news.get(name));
         let is_declassified =

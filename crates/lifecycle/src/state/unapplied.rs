@@ -38,13 +38,13 @@ use crate::model::resource_type::ResourceType;
 
 /// Property paths whose change AWS does not show.
 #[derive(Debug, Default, PartialEq)]
-pub struct Unapplied {
+pub(crate) struct Unapplied {
     /// Added or changed inputs that AWS lacks or returns with another value.
-    pub ineffective: Vec<String>,
+    pub(crate) ineffective: Vec<String>,
     /// Written inputs that a refresh accepts anyway: absent ones, which AWS may never return, and immutable ones.
-    pub unconfirmed: Vec<String>,
+    pub(crate) unconfirmed: Vec<String>,
     /// Removed inputs that AWS still returns, with the value if it is a scalar and not secret.
-    pub retained: Vec<(String, Option<String>)>,
+    pub(crate) retained: Vec<(String, Option<String>)>,
 }
 
 /// The resource, or one value of it, around a write.
@@ -60,7 +60,7 @@ struct Versions<T> {
 
 impl Unapplied {
     /// Compares the state after a create with its inputs.
-    pub fn of_create(state: &StoredState, resource_type: ResourceType) -> Self {
+    pub(crate) fn of_create(state: &StoredState, resource_type: ResourceType) -> Self {
         let object = Object::of(resource_type);
         let mut unapplied = Self::of_update(&Map::new(), state, object);
         let (Some(inputs), after) = (state.inputs(), state.outputs()) else { return unapplied };
@@ -76,7 +76,7 @@ impl Unapplied {
     }
 
     /// Compares the state after an update with the inputs that were applied before it.
-    pub fn of_update(olds: &Map, state: &StoredState, object: Object) -> Self {
+    pub(crate) fn of_update(olds: &Map, state: &StoredState, object: Object) -> Self {
         let mut unapplied = Self::default();
         let (Some(news), after) = (state.inputs(), state.outputs()) else { return unapplied };
         // Fast path: most reads repeat the inputs.
@@ -89,7 +89,7 @@ impl Unapplied {
     }
 
     /// Whether no input is ineffective or retained. Unconfirmed ones do not count.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.ineffective.is_empty() && self.retained.is_empty()
     }
 

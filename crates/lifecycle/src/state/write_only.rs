@@ -11,7 +11,7 @@ use crate::model::place::{Object, Place, Shape, unsecret_mut};
 ///
 /// List elements without a clear match are skipped. A missing parent is restored only if it contained nothing but
 /// write-only values; otherwise it was removed in AWS.
-pub fn carry(inputs: &Map, live: &mut Map, object: Object) {
+pub(crate) fn carry(inputs: &Map, live: &mut Map, object: Object) {
     if !object.marks().below(Mark::WriteOnly) {
         return;
     }
@@ -80,7 +80,7 @@ pub(super) fn remove_updatable(input: &mut Value, place: Place) {
 }
 
 /// Whether a value is made of write-only values only.
-pub fn is_all_write_only(value: &Value, place: Place) -> bool {
+pub(crate) fn is_all_write_only(value: &Value, place: Place) -> bool {
     if place.is_write_only() {
         return true;
     }
@@ -92,7 +92,7 @@ pub fn is_all_write_only(value: &Value, place: Place) -> bool {
 }
 
 /// Whether an object of the program has a write-only secret that an update sends. It need not be marked as one.
-pub fn has_write_only_secret(members: &Map, shape: Shape) -> bool {
+pub(crate) fn has_write_only_secret(members: &Map, shape: Shape) -> bool {
     members.iter().any(|(name, value): (&String, &Value)| {
         shape.part(name).is_some_and(|place| place.is_write_only() && !place.marks.covered(Mark::CreateOnly))
             && !value.is_null()
@@ -101,7 +101,7 @@ pub fn has_write_only_secret(members: &Map, shape: Shape) -> bool {
 }
 
 /// The paths of the required write-only credentials that are empty. Pulumi prints those for an import, which lacks them.
-pub fn empty_credentials(members: &Map, object: Object, parent: &PropertyPath) -> Vec<String> {
+pub(crate) fn empty_credentials(members: &Map, object: Object, parent: &PropertyPath) -> Vec<String> {
     let mut paths = Vec::new();
     for (name, value) in members {
         let (Some(property), place) = object.member(name) else { continue };

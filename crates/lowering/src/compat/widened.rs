@@ -17,9 +17,9 @@ use std::sync::LazyLock;
 pub struct Widening {
     /// `String`, `Any` or a map of `Any`. The map means that a list may also be given as a map of its elements, which
     /// changes only the runtime metadata.
-    pub extra: TypeSpec,
+    pub(crate) extra: TypeSpec,
     /// Whether this provider released the property with only that type. It is then the first arm of the union.
-    pub released: bool,
+    pub(crate) released: bool,
 }
 
 /// Widenings by resource or type token, then by property.

@@ -26,7 +26,7 @@ pub struct Counted {
     /// Number of properties.
     pub total: usize,
     /// Those without a description, as token and property.
-    pub undescribed: Vec<String>,
+    pub(crate) undescribed: Vec<String>,
 }
 
 impl Counted {
@@ -56,7 +56,7 @@ fn is_described(property: &PropertySpec) -> bool {
 
 impl Coverage {
     /// Measures the inputs of a package's resources and their nested types.
-    pub fn of(package: &Package, source: &str) -> Coverage {
+    pub(crate) fn of(package: &Package, source: &str) -> Coverage {
         let mut coverage = Coverage { source: source.to_owned(), ..Coverage::default() };
         let mut stack: Vec<&TypeSpec> = Vec::new();
         for (token, resource) in &package.resources {

@@ -5,11 +5,11 @@ mod copies;
 mod corrections;
 pub mod coverage;
 pub(crate) mod describe;
-pub mod example;
+pub(crate) mod example;
 pub(crate) mod import;
-pub mod markdown;
+pub(crate) mod markdown;
 pub(crate) mod notes;
 pub mod source;
 
 pub use constraints::UNDESCRIBED;
-pub use source::{Docs, DocsError, TypeDocs};
+pub use source::{Docs, DocsError};

@@ -13,10 +13,10 @@ use serde::Deserialize;
 #[error("{file}: not a documentation database; fix cf-schemas/lock.json, or use --without-docs")]
 pub struct DocsError {
     /// The file's name.
-    pub file: String,
+    pub(crate) file: String,
     /// The parse error.
     #[source]
-    pub source: serde_json::Error,
+    pub(crate) source: serde_json::Error,
 }
 
 /// Raw descriptions by CloudFormation type.
@@ -27,7 +27,7 @@ pub struct Docs {
 
 /// The descriptions of one resource type.
 #[derive(Debug, Default)]
-pub struct TypeDocs {
+pub(crate) struct TypeDocs {
     own: ObjectDocs,
     attributes: Documented,
     /// By name of the definition.
@@ -115,7 +115,7 @@ impl Docs {
     /// # Errors
     ///
     /// [`DocsError`] when it is not JSON with these tables.
-    pub fn from_reader(file: &str, reader: impl Read) -> Result<Docs, DocsError> {
+    pub(crate) fn from_reader(file: &str, reader: impl Read) -> Result<Docs, DocsError> {
         let reader = std::io::BufReader::with_capacity(1 << 16, reader);
         let database: Database =
             serde_json::from_reader(reader).map_err(|source| DocsError { file: file.to_owned(), source })?;
@@ -140,19 +140,14 @@ impl Docs {
         Ok(Docs { types })
     }
 
-    /// Whether there are no descriptions.
-    pub fn is_empty(&self) -> bool {
-        self.types.is_empty()
-    }
-
     /// Returns a resource type's descriptions.
-    pub fn of(&self, cfn_type: &str) -> Option<&TypeDocs> {
+    pub(crate) fn of(&self, cfn_type: &str) -> Option<&TypeDocs> {
         self.types.get(cfn_type)
     }
 
     /// Finds a property's description in the first type of the service that has one. Services often document a shared
     /// definition only once.
-    pub fn elsewhere(&self, cfn_type: &str, definition: &str, member: &str) -> Option<&str> {
+    pub(crate) fn elsewhere(&self, cfn_type: &str, definition: &str, member: &str) -> Option<&str> {
         let (service, _) = cfn_type.rsplit_once("::")?;
         let of_service = |name: &str| name.strip_prefix(service).is_some_and(|rest| rest.starts_with("::"));
         let types = self.types.range(format!("{service}::")..).take_while(|(name, _)| of_service(name));
@@ -162,22 +157,22 @@ impl Docs {
 
 impl TypeDocs {
     /// Returns the resource's description.
-    pub fn resource(&self) -> Option<&str> {
+    pub(crate) fn resource(&self) -> Option<&str> {
         self.own.text.as_deref().and_then(meaningful)
     }
 
     /// Returns the description of a top-level property or attribute.
-    pub fn property(&self, name: &str) -> Option<&str> {
+    pub(crate) fn property(&self, name: &str) -> Option<&str> {
         text(&self.own.properties, name).or_else(|| text(&self.attributes, name))
     }
 
     /// Returns a definition's description.
-    pub fn definition(&self, definition: &str) -> Option<&str> {
+    pub(crate) fn definition(&self, definition: &str) -> Option<&str> {
         self.definitions.get(definition)?.text.as_deref().and_then(meaningful)
     }
 
     /// Returns the description of a definition's property.
-    pub fn member(&self, definition: &str, name: &str) -> Option<&str> {
+    pub(crate) fn member(&self, definition: &str, name: &str) -> Option<&str> {
         text(&self.definitions.get(definition)?.properties, name)
     }
 }
@@ -231,7 +226,7 @@ mod tests {
         assert_eq!(cage.definition("Lock"), Some("A lock."));
         assert_eq!(cage.member("Lock", "Key"), Some("Its key."));
         assert_eq!(cage.definition("Stray"), None);
-        assert!(docs.of("AWS::Zoo::Aviary").is_none() && !docs.is_empty());
+        assert!(docs.of("AWS::Zoo::Aviary").is_none());
     }
 
     #[test]

@@ -140,7 +140,7 @@ pub struct Output {
     /// The runtime metadata, sorted by token.
     pub resources: Vec<model::Resource>,
     /// Metadata in the Go provider's format, by token. Empty unless [`Input::runtime`] is set.
-    pub runtime: BTreeMap<String, RuntimeResource>,
+    pub(crate) runtime: BTreeMap<String, RuntimeResource>,
     /// Skipped schemas, sorted by type name and file.
     pub skips: Vec<Skip>,
     /// Findings for maintainers.

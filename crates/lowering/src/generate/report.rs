@@ -42,9 +42,9 @@ pub struct Report {
 #[serde(rename_all = "camelCase")]
 pub struct MissedAutonaming {
     /// CloudFormation type name.
-    pub cf_type_name: String,
+    pub(crate) cf_type_name: String,
     /// SDK names of its inputs.
-    pub inputs: Vec<String>,
+    pub(crate) inputs: Vec<String>,
 }
 
 /// Totals of a run.

@@ -15,55 +15,55 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A resource's entry in `metadata.json`, without its properties.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct RuntimeResource {
+pub(crate) struct RuntimeResource {
     /// Auto-naming constraints.
     #[serde(rename = "autoNamingSpec", skip_serializing_if = "Option::is_none", serialize_with = "auto_naming")]
-    pub auto_name: Option<model::AutoName>,
+    pub(crate) auto_name: Option<model::AutoName>,
     /// CloudFormation type name.
     #[serde(rename = "cf")]
-    pub cfn_type: String,
+    pub(crate) cfn_type: String,
     /// Create-only SDK paths.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub create_only: BTreeSet<String>,
+    pub(crate) create_only: BTreeSet<String>,
     /// Whether resources can be listed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub has_list_handler: bool,
+    pub(crate) has_list_handler: bool,
     /// Top-level CloudFormation names that have an acronym or cannot be derived from their SDK names.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub irreversible_names: BTreeMap<String, String>,
+    pub(crate) irreversible_names: BTreeMap<String, String>,
     /// CloudFormation names of list inputs that cannot be derived from their SDK names.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub list_irreversible_names: BTreeMap<String, String>,
+    pub(crate) list_irreversible_names: BTreeMap<String, String>,
     /// List inputs by CloudFormation name.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub list_handler_schema: Option<ListHandlerSchema>,
+    pub(crate) list_handler_schema: Option<ListHandlerSchema>,
     /// The identifier's parts in SDK case. `Id` is `id` here, not `awsId`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub primary_identifier: Vec<String>,
+    pub(crate) primary_identifier: Vec<String>,
     /// JSONata expressions by SDK path.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub property_transforms: BTreeMap<String, String>,
+    pub(crate) property_transforms: BTreeMap<String, String>,
     /// Read-only SDK paths.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub read_only: BTreeSet<String>,
+    pub(crate) read_only: BTreeSet<String>,
     /// Required inputs.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub required: Vec<String>,
+    pub(crate) required: Vec<String>,
     /// SDK name of the tags property.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub tags_property: Option<String>,
+    pub(crate) tags_property: Option<String>,
     /// Shape of the tags property.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub tags_style: Option<model::TagsStyle>,
+    pub(crate) tags_style: Option<model::TagsStyle>,
     /// SDK paths of unordered arrays.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub unordered_collections: BTreeSet<String>,
+    pub(crate) unordered_collections: BTreeSet<String>,
     /// Write-only SDK paths.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub write_only: BTreeSet<String>,
+    pub(crate) write_only: BTreeSet<String>,
     /// SDK names of the getter's inputs, when there is a getter.
     #[serde(skip)]
-    pub getter_ids: Option<Vec<String>>,
+    pub(crate) getter_ids: Option<Vec<String>>,
 }
 
 /// Intermediate results of lowering.

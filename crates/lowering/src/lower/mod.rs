@@ -6,7 +6,7 @@ mod autoname;
 mod combine;
 mod create_only;
 pub(crate) mod getter;
-pub mod go_metadata;
+pub(crate) mod go_metadata;
 mod list_inputs;
 mod model;
 mod name_pattern;

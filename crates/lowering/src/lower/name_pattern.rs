@@ -9,24 +9,24 @@ use regex_syntax::parse;
 
 /// Properties of all strings that an expression matches.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct NameConstraints {
+pub(crate) struct NameConstraints {
     /// In characters.
-    pub shortest: u64,
+    pub(crate) shortest: u64,
     /// In characters, or `None` if unbounded.
-    pub longest: Option<u64>,
+    pub(crate) longest: Option<u64>,
     /// Whether uppercase letters may occur.
-    pub uppercase: bool,
+    pub(crate) uppercase: bool,
     /// Whether `-` may occur.
-    pub dash: bool,
+    pub(crate) dash: bool,
     /// Whether `_` may occur.
-    pub underscore: bool,
+    pub(crate) underscore: bool,
 }
 
 /// Longer expressions are ignored. No published schema has one.
 const MAX_BYTES: usize = 20_000;
 
 /// Analyzes an anchored expression. Returns `None` if it is unanchored or unsupported.
-pub fn constraints(pattern: &str) -> Option<NameConstraints> {
+pub(crate) fn constraints(pattern: &str) -> Option<NameConstraints> {
     let hir = parse_pattern(pattern)?;
     let properties = hir.properties();
     let is_anchored =
@@ -35,7 +35,7 @@ pub fn constraints(pattern: &str) -> Option<NameConstraints> {
 }
 
 /// Like [`constraints`], but also accepts an unanchored repeated class. Only the character fields are meaningful.
-pub fn alphabet(pattern: &str) -> Option<NameConstraints> {
+pub(crate) fn alphabet(pattern: &str) -> Option<NameConstraints> {
     constraints(pattern).or_else(|| {
         let hir = parse_pattern(pattern)?;
         is_repeated_class(&hir).then(|| analyze(&hir))

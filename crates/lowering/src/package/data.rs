@@ -11,7 +11,7 @@ pub struct Region {
     /// For example `us-east-1`.
     pub name: String,
     /// Geographic location.
-    pub description: String,
+    pub(crate) description: String,
 }
 
 /// The regions in `regions.json`, of all partitions. The schemas may name newer ones.
@@ -24,7 +24,7 @@ pub fn regions() -> Vec<Region> {
 }
 
 /// Types that are generated although their schemas lack handlers.
-pub fn supported_extras() -> BTreeSet<String> {
+pub(crate) fn supported_extras() -> BTreeSet<String> {
     #[derive(Deserialize)]
     struct File {
         types: BTreeMap<String, String>,

@@ -16,7 +16,8 @@ pub mod tokens;
 
 pub use download_url::PublishedPackage;
 pub(crate) use spec::ASSET;
-pub use spec::{DefaultValue, Extras, PropertySpec, TypeSpec};
+pub(crate) use spec::DefaultValue;
+pub use spec::{PropertySpec, TypeSpec};
 
 use litemap::LiteMap;
 use serde::Serialize;
@@ -135,7 +136,7 @@ impl Serialize for EnumType {
 pub struct EnumValue {
     /// Documentation.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub description: Option<String>,
+    pub(crate) description: Option<String>,
     /// The member name. If empty, SDK generators derive one from the value.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub name: String,
@@ -159,7 +160,7 @@ pub struct ResourceSpec {
     /// Names of the outputs that SDKs declare as always present.
     pub required: Vec<String>,
     /// Whether to emit `type: object`, as generated resources do.
-    pub typed: bool,
+    pub(crate) typed: bool,
 }
 
 impl Serialize for ResourceSpec {
@@ -199,7 +200,7 @@ pub struct FunctionObject {
     /// Names of the required properties. For getters, in identifier order.
     pub required: Vec<String>,
     /// Whether to emit `type: object`, as list inputs do.
-    pub typed: bool,
+    pub(crate) typed: bool,
 }
 
 impl Serialize for FunctionObject {
@@ -214,7 +215,7 @@ impl Serialize for FunctionObject {
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct FunctionSpec {
     /// Documentation.
-    pub description: Option<Text>,
+    pub(crate) description: Option<Text>,
     /// Its arguments, if any.
     pub inputs: Option<FunctionObject>,
     /// Its result.
@@ -235,41 +236,41 @@ impl Serialize for FunctionSpec {
 
 /// The configuration variables of the package.
 #[derive(Debug, Clone, PartialEq, Default, Serialize)]
-pub struct Config {
+pub(crate) struct Config {
     /// Names of the required variables.
-    pub defaults: Vec<String>,
+    pub(crate) defaults: Vec<String>,
     /// The variables.
     #[serde(serialize_with = "as_map")]
-    pub variables: Properties,
+    pub(crate) variables: Properties,
 }
 
 /// The whole package schema, without a version.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Package {
     /// Configuration variables.
-    pub config: Config,
+    pub(crate) config: Config,
     /// Documentation.
-    pub description: &'static str,
+    pub(crate) description: &'static str,
     /// Human-readable name.
-    pub display_name: &'static str,
+    pub(crate) display_name: &'static str,
     /// Functions by token.
     pub functions: BTreeMap<String, FunctionSpec>,
     /// Home page URL.
-    pub homepage: &'static str,
+    pub(crate) homepage: &'static str,
     /// Registry keywords.
-    pub keywords: &'static [&'static str],
+    pub(crate) keywords: &'static [&'static str],
     /// Settings of the SDK generators.
-    pub language: serde_json::Value,
+    pub(crate) language: serde_json::Value,
     /// SPDX identifier.
-    pub license: &'static str,
+    pub(crate) license: &'static str,
     /// The package's name.
-    pub name: &'static str,
+    pub(crate) name: &'static str,
     /// The provider.
-    pub provider: ResourceSpec,
+    pub(crate) provider: ResourceSpec,
     /// Publisher name.
-    pub publisher: &'static str,
+    pub(crate) publisher: &'static str,
     /// Source repository URL.
-    pub repository: &'static str,
+    pub(crate) repository: &'static str,
     /// Resources by token.
     pub resources: BTreeMap<String, ResourceSpec>,
     /// Types by token.

@@ -37,7 +37,7 @@ pub(crate) const ASSET: &str = "pulumi.json#/Asset";
 
 impl TypeSpec {
     /// A list of `items`.
-    pub fn array(items: TypeSpec) -> TypeSpec {
+    pub(crate) fn array(items: TypeSpec) -> TypeSpec {
         TypeSpec::Array(Box::new(items))
     }
 
@@ -119,17 +119,17 @@ pub struct PropertySpec {
     /// Documentation.
     pub description: Option<Text>,
     /// Rarely used attributes, boxed to save memory.
-    pub extras: Option<Box<Extras>>,
+    pub(crate) extras: Option<Box<Extras>>,
     /// Whether a change needs a replacement.
     pub replace_on_changes: bool,
     /// Whether the value is secret.
-    pub secret: bool,
+    pub(crate) secret: bool,
 }
 
 /// A default in the package schema; only hand-written properties have one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
-pub enum DefaultValue {
+pub(crate) enum DefaultValue {
     /// A boolean.
     Boolean(bool),
     /// An integer.
@@ -138,15 +138,15 @@ pub enum DefaultValue {
 
 /// Rarely used property attributes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Extras {
+pub(crate) struct Extras {
     /// The value that SDKs assume when none is given.
-    pub default: Option<DefaultValue>,
+    pub(crate) default: Option<DefaultValue>,
     /// Environment variables that SDKs read when none is given, in order of preference.
-    pub environment: &'static [&'static str],
+    pub(crate) environment: &'static [&'static str],
     /// C# name override, for a property named like its class.
-    pub csharp_name: Option<String>,
+    pub(crate) csharp_name: Option<String>,
     /// False where Python must not translate the case of keys.
-    pub python_map_case: Option<bool>,
+    pub(crate) python_map_case: Option<bool>,
 }
 
 impl PropertySpec {
@@ -162,7 +162,7 @@ impl PropertySpec {
     }
 
     /// Returns the extras, allocating them if needed.
-    pub fn extras_mut(&mut self) -> &mut Extras {
+    pub(crate) fn extras_mut(&mut self) -> &mut Extras {
         self.extras.get_or_insert_default()
     }
 }

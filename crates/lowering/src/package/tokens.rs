@@ -22,15 +22,15 @@ const KEEPS_OUTPUT_SUFFIX: &[(&str, &str)] =
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Names {
     /// The module as a C# namespace: `DocDb`.
-    pub display_module: String,
+    pub(crate) display_module: String,
     /// The module in tokens: `docdb`.
-    pub module: String,
+    pub(crate) module: String,
     /// The resource: `DbCluster`.
-    pub resource: String,
+    pub(crate) resource: String,
     /// The resource's token: `aws-native:docdb:DbCluster`.
     pub token: String,
     /// The token of its getter: `aws-native:docdb:getDbCluster`.
-    pub getter: String,
+    pub(crate) getter: String,
 }
 
 impl Names {
@@ -67,7 +67,7 @@ impl Names {
     }
 
     /// The token of a nested type of this resource.
-    pub fn type_token(&self, name: &str) -> String {
+    pub(crate) fn type_token(&self, name: &str) -> String {
         format!("{PACKAGE}:{}:{name}", self.module)
     }
 }

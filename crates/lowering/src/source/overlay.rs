@@ -261,15 +261,6 @@ impl Overlays {
         self
     }
 
-    /// Checks that every patched type is `known`.
-    ///
-    /// # Errors
-    ///
-    /// [`OverlayError::UnknownType`] for the first that is not.
-    pub fn check_types(&self, known: impl Fn(&str) -> bool) -> Result<(), OverlayError> {
-        self.unknown_types(known).next().map_or(Ok(()), Err)
-    }
-
     /// Returns an [`OverlayError::UnknownType`] for every patched type that is not `known`.
     pub fn unknown_types(&self, known: impl Fn(&str) -> bool) -> impl Iterator<Item = OverlayError> {
         let unknown = self.by_type.iter().filter(move |(type_name, _)| !known(type_name));
@@ -320,7 +311,7 @@ patch:
         assert_eq!(schema["a"], 1);
         overlays.apply("A::B::C", &mut schema).unwrap();
         assert_eq!(schema, json!({"typeName": "A::B::C", "a": 2}));
-        overlays.check_types(|type_name| type_name == "A::B::C").unwrap();
+        assert_eq!(overlays.unknown_types(|type_name| type_name == "A::B::C").count(), 0);
     }
 
     #[test]
@@ -356,7 +347,7 @@ patch:
     fn unknown_type_is_an_error() {
         let overlays = Overlays::parse([("c.yaml", GOOD)]).unwrap();
         assert_eq!(
-            overlays.check_types(|_| false).unwrap_err().to_string(),
+            overlays.unknown_types(|_| false).next().unwrap().to_string(),
             "c.yaml:1:7: there is no schema of the type A::B::C; remove the overlay"
         );
     }

@@ -13,9 +13,9 @@ pub struct Place {
     /// Name of the file.
     pub file: String,
     /// One-based line.
-    pub line: u64,
+    pub(crate) line: u64,
     /// One-based column, in characters.
-    pub column: u64,
+    pub(crate) column: u64,
 }
 
 impl fmt::Display for Place {
@@ -29,9 +29,9 @@ impl fmt::Display for Place {
 #[error("{place}: {message}")]
 pub struct YamlError {
     /// The location.
-    pub place: Place,
+    pub(crate) place: Place,
     /// The error message.
-    pub message: String,
+    pub(crate) message: String,
 }
 
 /// A value with its source location.

@@ -147,7 +147,7 @@ impl StrList {
 
     /// Copies the strings into a vector.
     #[must_use]
-    pub fn to_vec(self) -> Vec<String> {
+    pub(crate) fn to_vec(self) -> Vec<String> {
         self.iter().map(str::to_owned).collect()
     }
 }

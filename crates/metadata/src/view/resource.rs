@@ -32,10 +32,7 @@ pub enum Operation {
     List,
 }
 
-impl Operation {
-    /// All operations.
-    pub const ALL: [Self; 5] = [Self::Create, Self::Read, Self::Update, Self::Delete, Self::List];
-}
+impl Operation {}
 
 /// Tagging of a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

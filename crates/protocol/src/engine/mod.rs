@@ -59,7 +59,7 @@ impl EngineClient {
     ///
     /// Waits up to five seconds for delivery, so that messages arrive in order and before the RPC's response.
     /// `lumirpc.Engine` receives neither `urn` nor `ephemeral`.
-    pub async fn log(&self, severity: LogSeverity, urn: &str, message: &str, ephemeral: bool) {
+    pub(crate) async fn log(&self, severity: LogSeverity, urn: &str, message: &str, ephemeral: bool) {
         let Some(channel) = self.current().and_then(|engine| engine.channel()) else {
             return;
         };

@@ -11,16 +11,16 @@ pub struct Arguments {
     /// `host:port` of the engine; without one, an engine will attach later.
     pub engine: Option<String>,
     /// The value of `-logtostderr` or `-alsologtostderr`. The plugins ignore it.
-    pub log_to_stderr: bool,
+    pub(crate) log_to_stderr: bool,
     /// The log level (`-v`).
     pub verbosity: u8,
     /// The tracing endpoint (`-tracing`). The plugins ignore it.
-    pub tracing: Option<String>,
+    pub(crate) tracing: Option<String>,
 }
 
 /// An error parsing the command line.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum ArgumentError {
+pub(crate) enum ArgumentError {
     /// Help was requested.
     #[error("usage requested")]
     Help,
@@ -47,7 +47,7 @@ pub enum ArgumentError {
 
 impl ArgumentError {
     /// The exit status of the process: 2 for a wrong flag, as with Go's `flag` package.
-    pub fn exit_status(&self) -> u8 {
+    pub(crate) fn exit_status(&self) -> u8 {
         match self {
             Self::Help => 0,
             Self::UnknownFlag(_) | Self::MissingValue(_) | Self::InvalidValue { .. } => 2,
@@ -56,7 +56,7 @@ impl ArgumentError {
     }
 
     /// Whether to print the usage text with this error.
-    pub fn shows_usage(&self) -> bool {
+    pub(crate) fn shows_usage(&self) -> bool {
         !matches!(self, Self::TooManyArguments(_))
     }
 }
@@ -89,7 +89,7 @@ impl Arguments {
     /// # Errors
     ///
     /// Any [`ArgumentError`].
-    pub fn parse(arguments: impl IntoIterator<Item = String>) -> Result<Self, ArgumentError> {
+    pub(crate) fn parse(arguments: impl IntoIterator<Item = String>) -> Result<Self, ArgumentError> {
         let mut parsed = Self::default();
         let mut addresses = Vec::new();
         let mut arguments = arguments.into_iter();

@@ -19,4 +19,4 @@ pub use access::Access;
 pub use arguments::Arguments;
 pub use error::PluginError;
 pub use process::{Plugin, main, main_restricted, main_with_arguments};
-pub use serve::{Drained, GRACE, GrpcService, resource_provider, serve, serve_restricted};
+pub use serve::{Drained, GrpcService, resource_provider, serve, serve_restricted};

@@ -23,7 +23,7 @@ use crate::MAX_MESSAGE_BYTES;
 use crate::pulumirpc::resource_provider_server::{ResourceProvider, ResourceProviderServer};
 
 /// Grace period for in-flight calls at shutdown. The engine kills a plugin after five seconds.
-pub const GRACE: Duration = Duration::from_millis(2500);
+pub(crate) const GRACE: Duration = Duration::from_millis(2500);
 
 /// Delay after a failed accept, which usually means that file descriptors ran out.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);

@@ -11,7 +11,7 @@ use crate::health::HealthCheckRequest;
 use crate::health::health_client::HealthClient;
 
 /// The interval between engine health checks.
-pub const HEALTH_INTERVAL: Duration = Duration::from_secs(5 * 60);
+pub(crate) const HEALTH_INTERVAL: Duration = Duration::from_secs(5 * 60);
 
 const HEALTH_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -43,7 +43,7 @@ pub fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
 ///
 /// [`PluginError::Signals`] if a handler cannot be installed.
 #[cfg(windows)]
-pub fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
+pub(crate) fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
     use tokio::signal::windows::{ctrl_break, ctrl_c};
 
     let to_error = |source| PluginError::Signals { source };

@@ -1,6 +1,6 @@
 //! Property paths, as used in `ignoreChanges` and detailed diffs: `root.list[0]["odd key"].leaf`.
 
-pub mod syntax;
+pub(crate) mod syntax;
 
 use crate::error::shorten;
 use crate::{Error, Map, Value};

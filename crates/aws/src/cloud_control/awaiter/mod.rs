@@ -21,7 +21,7 @@ const MAX_INVALID_POLLS: u32 = 3;
 
 /// The next action of a wait.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Step {
+pub(crate) enum Step {
     /// Pause, then poll the token.
     Poll {
         /// The delay before polling.
@@ -33,7 +33,7 @@ pub enum Step {
 
 /// The result of a wait.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum End {
+pub(crate) enum End {
     /// The operation succeeded.
     Succeeded,
     /// The operation failed.
@@ -50,7 +50,7 @@ pub enum End {
 
 impl End {
     /// Returns the result for a terminal status.
-    pub fn of(status: &Status) -> Option<Self> {
+    pub(crate) fn of(status: &Status) -> Option<Self> {
         match status {
             Status::Success => Some(Self::Succeeded),
             Status::Failed => Some(Self::Failed),
@@ -63,7 +63,7 @@ impl End {
 
 /// The state of one wait.
 #[derive(Debug)]
-pub struct Awaiter {
+pub(crate) struct Awaiter {
     last: Event,
     /// The number of successful polls.
     polls: u32,
@@ -87,7 +87,7 @@ pub struct Awaiter {
 
 impl Awaiter {
     /// Starts from the first known event of the request.
-    pub fn new(first: Event) -> Self {
+    pub(crate) fn new(first: Event) -> Self {
         let named_running = named_running(&first);
         Self {
             last: first,
@@ -109,24 +109,19 @@ impl Awaiter {
     }
 
     /// The latest event, with a missing identifier or request token filled in from earlier ones.
-    pub fn last(&self) -> &Event {
+    pub(crate) fn last(&self) -> &Event {
         &self.last
     }
 
-    /// The identifier of the last IN_PROGRESS event that had one. It does not prove ownership.
-    pub fn named_running(&self) -> Option<&str> {
-        self.named_running.as_deref()
-    }
-
     /// Returns the latest event and any superseded identifiers.
-    pub fn into_last(self) -> (Event, Vec<String>) {
+    pub(crate) fn into_last(self) -> (Event, Vec<String>) {
         let Self { last, mut superseded, .. } = self;
         superseded.retain(|name| Some(name) != last.identifier.as_ref());
         (last, superseded)
     }
 
     /// Returns the next step. `jitter`, in 0..1, scales the delay after a failed poll.
-    pub fn next(&mut self, jitter: f64) -> Step {
+    pub(crate) fn next(&mut self, jitter: f64) -> Step {
         self.next_within(jitter, Duration::MAX)
     }
 
@@ -160,7 +155,7 @@ impl Awaiter {
     }
 
     /// Records a successful poll.
-    pub fn observe(&mut self, mut event: Event) {
+    pub(crate) fn observe(&mut self, mut event: Event) {
         self.hooks_known = true;
         self.polls += 1;
         self.failures = 0;
@@ -184,7 +179,7 @@ impl Awaiter {
     }
 
     /// Records a failed poll and its duration. Transient failures are retried for several minutes.
-    pub fn poll_failed(&mut self, error: RequestError, took: Duration) {
+    pub(crate) fn poll_failed(&mut self, error: RequestError, took: Duration) {
         if self.last.status == Status::Failed {
             // The outcome is known; only the hook results are missing.
             self.hooks_known = true;

@@ -24,7 +24,7 @@ use crate::rate_limit;
 
 /// The result of reading, before the create, the identifier that the desired state specifies.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub enum NameCheck {
+pub(crate) enum NameCheck {
     /// There was no read, or it failed.
     #[default]
     Unknown,
@@ -33,7 +33,7 @@ pub enum NameCheck {
 }
 
 impl NameCheck {
-    pub fn free_identifier(&self) -> Option<&str> {
+    pub(crate) fn free_identifier(&self) -> Option<&str> {
         match self {
             Self::Free(identifier) => Some(identifier),
             Self::Unknown | Self::Taken(_) => None,
@@ -43,9 +43,9 @@ impl NameCheck {
 
 /// What a client knows about the identifiers that programs choose.
 #[derive(Default)]
-pub struct Names {
+pub(crate) struct Names {
     /// The caller deletes the resource of a failed create at once.
-    pub rolls_back: bool,
+    pub(crate) rolls_back: bool,
     /// With rollbacks, what the latest read before a create found.
     taken: Identifiers,
     /// What this client has deleted, and a stale read may still return.
@@ -75,7 +75,7 @@ impl Identifiers {
 }
 
 impl Names {
-    pub fn freed(&self, type_name: &str, identifier: &str) {
+    pub(crate) fn freed(&self, type_name: &str, identifier: &str) {
         self.freed.set(type_name, identifier, true);
     }
 
@@ -94,7 +94,7 @@ impl Names {
     }
 
     /// The caller's ARN, from the same call.
-    pub async fn caller(&self) -> Option<&str> {
+    pub(crate) async fn caller(&self) -> Option<&str> {
         self.account().await?;
         self.session.as_ref()?.known_caller()
     }
@@ -217,7 +217,7 @@ fn is_denial(error: &RequestError) -> bool {
 }
 
 /// The primary identifier, if the desired state has all of its parts.
-pub fn explicit_identifier(resource: Resource, desired: &Json) -> Option<String> {
+pub(crate) fn explicit_identifier(resource: Resource, desired: &Json) -> Option<String> {
     let parts =
         resource.primary_identifier().iter().map(|path| match value_at(resource.properties(), desired, path)? {
             Json::String(text) if !text.is_empty() => Some(text.clone()),

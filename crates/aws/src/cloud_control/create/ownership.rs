@@ -32,34 +32,34 @@ use serde_json::Value as Json;
 
 /// A resource that an attempt reported, with that attempt's error.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct ReportedResource {
-    pub identifier: String,
+pub(crate) struct ReportedResource {
+    pub(crate) identifier: String,
     /// The error code, which is empty if AWS gave none. `None` if no failure was observed.
-    pub code: Option<String>,
-    pub message: String,
+    pub(crate) code: Option<String>,
+    pub(crate) message: String,
 }
 
 impl ReportedResource {
     /// The resource of a request that has not failed.
-    pub fn running(identifier: &str) -> Self {
+    pub(crate) fn running(identifier: &str) -> Self {
         Self { identifier: identifier.to_owned(), ..Self::default() }
     }
 
     /// Whether the identifier contains a name, which the service may have changed to another case.
-    pub fn has_name(&self, name: &str) -> bool {
+    pub(crate) fn has_name(&self, name: &str) -> bool {
         contains_any(&self.identifier, &[&name.to_lowercase()])
     }
 }
 
 /// The facts of a create from which an identifier could have been derived.
 #[derive(Clone, Copy)]
-pub struct Origin<'a> {
-    pub desired: &'a Json,
-    pub region: Option<&'a str>,
+pub(crate) struct Origin<'a> {
+    pub(crate) desired: &'a Json,
+    pub(crate) region: Option<&'a str>,
     /// The random name that Check generated, if the program specifies none.
-    pub random_name: Option<&'a str>,
+    pub(crate) random_name: Option<&'a str>,
     /// The identifier that a read directly before the create did not find.
-    pub free_identifier: Option<&'a str>,
+    pub(crate) free_identifier: Option<&'a str>,
 }
 
 /// Separators within composite identifiers, ARNs and URLs.
@@ -69,14 +69,14 @@ const ACCOUNT_DIGITS: usize = 12;
 
 /// The ownership of a reported resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Provenance {
+pub(crate) enum Provenance {
     Ours,
     Foreign,
     Unproven,
 }
 
 /// Whether the identifiers are equal or either contains the other: a name in an ARN, a part of a composite one.
-pub fn is_same_resource(one: &str, other: &str) -> bool {
+pub(crate) fn is_same_resource(one: &str, other: &str) -> bool {
     let (short, long) = if one.len() < other.len() { (one, other) } else { (other, one) };
     let is_boundary = |c: Option<char>| c.is_none_or(|c| matches!(c, '|' | ':' | '/'));
     !short.is_empty()
@@ -86,7 +86,7 @@ pub fn is_same_resource(one: &str, other: &str) -> bool {
 }
 
 /// Applies the table in the module documentation.
-pub fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Provenance {
+pub(crate) fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Provenance {
     match reported.code.as_deref() {
         Some(code) if Conflict::of(code) == Some(Conflict::AlreadyExists) => Provenance::Foreign,
         Some(_) if message_reports_collision(reported) => Provenance::Unproven,
@@ -135,7 +135,7 @@ fn message_reports_collision(reported: &ReportedResource) -> bool {
 }
 
 /// Whether the desired state specifies every part of the identifier, so that it could have been another resource's before.
-pub fn is_explicit(identifier: &str, desired: &Json) -> bool {
+pub(crate) fn is_explicit(identifier: &str, desired: &Json) -> bool {
     let values = scalars(desired);
     identifier.to_lowercase().split('|').all(|part| ends_with_any(part, &values))
 }

@@ -36,7 +36,7 @@ use crate::journal::decide::{self, Resume};
 use crate::journal::{Entry, Outcome};
 
 /// The effect of an earlier process's create.
-pub enum EarlierCreate {
+pub(crate) enum EarlierCreate {
     /// Nothing to resume or record.
     Nothing,
     /// A create with different inputs that left no provable resource. Holds the outline of those inputs.

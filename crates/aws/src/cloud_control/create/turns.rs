@@ -18,7 +18,7 @@ use crate::cloud_control::outcome::OperationFailure;
 
 /// The queue of each type and parent.
 #[derive(Debug, Default)]
-pub struct Turns(Mutex<HashMap<String, Arc<Queue<()>>>>);
+pub(crate) struct Turns(Mutex<HashMap<String, Arc<Queue<()>>>>);
 
 impl Turns {
     fn queue(&self, type_name: &str, mutation: Mutation<'_>) -> Option<Arc<Queue<()>>> {

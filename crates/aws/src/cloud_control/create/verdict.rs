@@ -18,38 +18,38 @@ const NOT_RECORDED: &str = "it is not added to the state because this operation 
 
 /// All that is known when a create ends without success.
 #[derive(Debug, Clone, Copy)]
-pub struct Facts {
-    pub ending: Ending,
-    pub resource: Option<Resource>,
+pub(crate) struct Facts {
+    pub(crate) ending: Ending,
+    pub(crate) resource: Option<Resource>,
     /// An earlier process sent the request.
-    pub is_resumed: bool,
+    pub(crate) is_resumed: bool,
     /// The engine has canceled the run.
-    pub is_interrupted: bool,
+    pub(crate) is_interrupted: bool,
     /// The caller stores the token of an open request, and the engine is there to receive it.
-    pub is_request_stored: bool,
+    pub(crate) is_request_stored: bool,
 }
 
 /// The resource that a create named.
 #[derive(Debug, Clone, Copy)]
 pub struct Resource {
-    pub claim: Provenance,
-    pub read: Read,
+    pub(crate) claim: Provenance,
+    pub(crate) read: Read,
     /// The attempt that named it has failed.
-    pub has_failed: bool,
+    pub(crate) has_failed: bool,
     /// AWS reported the identifier. Otherwise it comes from the inputs.
-    pub is_reported: bool,
+    pub(crate) is_reported: bool,
 }
 
 /// The result of reading it afterward.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Read {
+pub(crate) enum Read {
     Found,
     Absent,
     Unavailable,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// The resumed request is of no use, so a new one is sent.
     Restart,
     /// The resource enters the state.
@@ -60,7 +60,7 @@ pub enum Verdict {
 
 /// What an error says about a resource that is not recorded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Note {
+pub(crate) enum Note {
     /// The request has no resource and, unless it is open or canceled, no effect.
     Unnamed,
     /// The identifier came from the inputs and does not exist.
@@ -70,7 +70,7 @@ pub enum Note {
     Unproven(Read),
 }
 
-pub fn verdict(facts: Facts) -> Verdict {
+pub(crate) fn verdict(facts: Facts) -> Verdict {
     let Facts { ending, is_resumed, .. } = facts;
     let note = match facts.resource {
         None => Note::Unnamed,
@@ -104,7 +104,7 @@ fn record(facts: Facts) -> Verdict {
 }
 
 impl Note {
-    pub fn text(self, identifier: &str) -> Option<String> {
+    pub(crate) fn text(self, identifier: &str) -> Option<String> {
         Some(match self {
             Self::Unnamed | Self::Nothing | Self::Foreign => return None,
             Self::NotCreated => format!("AWS reported the identifier {identifier}, but no such resource exists"),
@@ -117,12 +117,12 @@ impl Note {
     }
 
     /// Whether the resource may exist outside the state, so that it could be imported.
-    pub fn may_exist(self) -> bool {
+    pub(crate) fn may_exist(self) -> bool {
         matches!(self, Self::Foreign | Self::Unproven(_))
     }
 
     /// Whether an accepted request that ended so may have changed something.
-    pub fn may_have_effects(self, ending: Ending) -> bool {
+    pub(crate) fn may_have_effects(self, ending: Ending) -> bool {
         match self {
             Self::Unnamed => matches!(ending, Ending::Open | Ending::Canceled),
             Self::Unproven(_) => true,

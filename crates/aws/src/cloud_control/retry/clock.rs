@@ -19,7 +19,7 @@ const MAX_WINDOW_PAUSE: Duration = Duration::from_secs(5);
 
 /// The kind of a failure that is retried.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Policy {
+pub(crate) enum Policy {
     /// Throttling or a concurrent operation. Only attempts limit it, and its time does not count.
     Wait,
     /// An outage or an internal error.
@@ -30,7 +30,7 @@ pub enum Policy {
 
 impl Policy {
     /// Returns `None` for a failure that is final.
-    pub fn of(retry: Retry, code: &str, message: &str) -> Option<Self> {
+    pub(crate) fn of(retry: Retry, code: &str, message: &str) -> Option<Self> {
         let is_wait = code == "Throttling"
             || Conflict::of(code) == Some(Conflict::Concurrent)
             || contains_any(message, THROTTLED);
@@ -46,21 +46,21 @@ impl Policy {
 /// The limit that `maxRetries` sets.
 #[derive(Debug, Clone, Copy)]
 pub struct Attempts {
-    pub max: u32,
+    pub(crate) max: u32,
     /// Whether the user chose it. It then limits all attempts together, and replaces [`SERVICE_FAILURE_WINDOW`].
-    pub is_explicit: bool,
+    pub(crate) is_explicit: bool,
 }
 
 /// The limits that remain before a retry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Remaining {
-    pub time: Option<Duration>,
-    pub attempts: Option<u32>,
+pub(crate) struct Remaining {
+    pub(crate) time: Option<Duration>,
+    pub(crate) attempts: Option<u32>,
 }
 
 /// The failures of one operation so far.
 #[derive(Debug)]
-pub struct RetryClock {
+pub(crate) struct RetryClock {
     limit: Attempts,
     waits: u32,
     service_failures: u32,
@@ -70,12 +70,12 @@ pub struct RetryClock {
 }
 
 impl RetryClock {
-    pub fn new(limit: Attempts) -> Self {
+    pub(crate) fn new(limit: Attempts) -> Self {
         Self { limit, waits: 0, service_failures: 0, window_failures: 0, crashes: 0 }
     }
 
     /// Records a failure at the time `counted` on the clock. Returns what remains, or `None` if the retries have ended.
-    pub fn fail(&mut self, policy: Policy, counted: Duration) -> Option<Remaining> {
+    pub(crate) fn fail(&mut self, policy: Policy, counted: Duration) -> Option<Remaining> {
         let Attempts { max, is_explicit } = self.limit;
         let is_crash = policy == Policy::ServiceFailure { is_crash: true };
         self.crashes = if is_crash { self.crashes + 1 } else { 0 };
@@ -98,7 +98,7 @@ impl RetryClock {
     }
 
     /// Returns the pause after the failure that [`Self::fail`] has just recorded. `jitter` is in 0..1.
-    pub fn pause(
+    pub(crate) fn pause(
         &mut self,
         policy: Policy,
         remaining: Remaining,

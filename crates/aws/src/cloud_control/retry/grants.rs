@@ -19,7 +19,7 @@ use crate::cloud_control::model;
 use crate::cloud_control::retry::{self, Retry, RoleMention};
 
 #[derive(Debug, Default)]
-pub struct Grants {
+pub(crate) struct Grants {
     /// The provider's `roleArn`, as which the handlers run.
     handler_role: Option<Role>,
     /// The roles in the inputs of each update, by URN. Its patch omits those that have not changed.

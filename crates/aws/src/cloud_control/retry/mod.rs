@@ -91,7 +91,7 @@ fn may_reject_a_role(mutation: Mutation<'_>, code: &str, message: &str) -> bool 
 
 /// Returns the policy for a failure shortly after a write to IAM, when any rejection that mentions a role, a principal or
 /// permissions may only be a propagation delay. A denial of a named identity is excluded: it depends on what was written.
-pub fn blames_a_new_role(mutation: Mutation<'_>, code: &str, message: &str) -> Retry {
+pub(crate) fn blames_a_new_role(mutation: Mutation<'_>, code: &str, message: &str) -> Retry {
     if denial::named_principal(message).is_some() {
         return Retry::No;
     }

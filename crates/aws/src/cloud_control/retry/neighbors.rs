@@ -24,7 +24,7 @@ const MAX_AGE: Duration = Duration::from_secs(120);
 const RELEASE_WINDOW: Duration = Duration::from_secs(180);
 
 #[derive(Debug, Default)]
-pub struct Neighbors(Mutex<Changes>);
+pub(crate) struct Neighbors(Mutex<Changes>);
 
 #[derive(Debug, Default)]
 struct Changes {
@@ -39,25 +39,25 @@ struct Changes {
 
 /// A request that was rejected or that failed in its handler.
 #[derive(Clone, Copy)]
-pub struct FailedRequest<'a> {
-    pub operation: &'a Operation<'a>,
-    pub mutation: Mutation<'a>,
-    pub code: &'a str,
-    pub message: &'a str,
+pub(crate) struct FailedRequest<'a> {
+    pub(crate) operation: &'a Operation<'a>,
+    pub(crate) mutation: Mutation<'a>,
+    pub(crate) code: &'a str,
+    pub(crate) message: &'a str,
     /// The start of the call, so that a slow handler does not outlast the change that explains its failure.
-    pub started: Instant,
+    pub(crate) started: Instant,
 }
 
 impl Neighbors {
-    pub fn created(&self, identifier: &str) {
+    pub(crate) fn created(&self, identifier: &str) {
         self.changes().created.extend(names(identifier).map(|name| (name.to_owned(), Instant::now())));
     }
 
-    pub fn updated(&self) {
+    pub(crate) fn updated(&self) {
         self.changes().released = Some(Instant::now());
     }
 
-    pub fn deleted(&self, urn: &str, identifier: &str) {
+    pub(crate) fn deleted(&self, urn: &str, identifier: &str) {
         let (mut changes, now) = (self.changes(), Instant::now());
         changes.deleted.extend(names(identifier).map(|name| (name.to_owned(), now)));
         changes.vacated.insert(urn.to_owned(), now);
@@ -65,7 +65,7 @@ impl Neighbors {
     }
 
     /// Returns the policy for a failure that a recent change may explain.
-    pub fn verdict(&self, failed: FailedRequest<'_>) -> Retry {
+    pub(crate) fn verdict(&self, failed: FailedRequest<'_>) -> Retry {
         let FailedRequest { mutation, message, .. } = failed;
         let Some(class) = failed.stale_class() else { return Retry::No };
         let changes = self.changes();
@@ -83,7 +83,7 @@ impl Neighbors {
     }
 
     /// Whether a rejection names a resource that this process just created, and is not a collision.
-    pub fn blames_a_new_resource(&self, failed: FailedRequest<'_>) -> bool {
+    pub(crate) fn blames_a_new_resource(&self, failed: FailedRequest<'_>) -> bool {
         failed.stale_class().is_some_and(|class| class != ErrorClass::AlreadyExists)
             && failed.mentions(&self.changes().created, failed.message)
     }

@@ -11,7 +11,7 @@ use tokio::time::Instant;
 const MAX_AGE: Duration = Duration::from_secs(120);
 
 #[derive(Debug, Default)]
-pub struct NewRoles(Mutex<Changes>);
+pub(crate) struct NewRoles(Mutex<Changes>);
 
 #[derive(Debug, Default)]
 struct Changes {
@@ -23,7 +23,7 @@ struct Changes {
 
 impl NewRoles {
     /// Records a write of any IAM resource. Each part of its identifier and each of its `Roles` counts as a principal.
-    pub fn record(&self, type_name: &str, identifier: &str, desired: &Json) {
+    pub(crate) fn record(&self, type_name: &str, identifier: &str, desired: &Json) {
         let Some(kind) = type_name.strip_prefix("AWS::IAM::") else {
             return;
         };
@@ -38,17 +38,17 @@ impl NewRoles {
     }
 
     /// Whether any principal is new to an operation that began at `started`.
-    pub fn any(&self, started: Instant) -> bool {
+    pub(crate) fn any(&self, started: Instant) -> bool {
         self.changes().names.values().any(|changed| is_recent(*changed, started))
     }
 
     /// Whether a policy or a group is new to such an operation.
-    pub fn has_policy(&self, started: Instant) -> bool {
+    pub(crate) fn has_policy(&self, started: Instant) -> bool {
         self.changes().policy.is_some_and(|changed| is_recent(changed, started))
     }
 
     /// Whether a message or JSON document refers to a new principal, by name or by ARN.
-    pub fn named_in(&self, text: &str, started: Instant) -> bool {
+    pub(crate) fn named_in(&self, text: &str, started: Instant) -> bool {
         let changes = self.changes();
         let is_new = |name: &str| changes.names.get(name).is_some_and(|changed| is_recent(*changed, started));
         let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !"_+=,.@-:/".contains(c));

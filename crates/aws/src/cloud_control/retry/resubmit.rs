@@ -15,7 +15,7 @@ use crate::cloud_control::outcome::OperationFailure;
 use crate::cloud_control::retry::{self, PROPAGATION_WINDOW, Retry, RoleMention};
 
 /// What a read must show before a new request.
-pub enum Precondition {
+pub(crate) enum Precondition {
     None,
     /// The resource with this identifier is not found, or the read fails.
     NotFoundOrUnknown(String),

@@ -6,7 +6,7 @@
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 #[derive(Debug, Default)]
-pub struct Siblings(Mutex<Counts>);
+pub(crate) struct Siblings(Mutex<Counts>);
 
 #[derive(Debug, Default)]
 struct Counts {
@@ -16,7 +16,7 @@ struct Counts {
 }
 
 /// One create, across its attempts.
-pub struct Sibling<'a> {
+pub(crate) struct Sibling<'a> {
     siblings: &'a Siblings,
     /// Whether it only waits for others. It then does not count as running, or two mistakes would wait for each other.
     is_waiting: bool,
@@ -25,7 +25,7 @@ pub struct Sibling<'a> {
 }
 
 impl Siblings {
-    pub fn join(&self) -> Sibling<'_> {
+    pub(crate) fn join(&self) -> Sibling<'_> {
         let mut counts = self.counts();
         counts.running += 1;
         Sibling { siblings: self, is_waiting: false, succeeded_before: counts.succeeded }
@@ -37,17 +37,17 @@ impl Siblings {
 }
 
 impl Sibling<'_> {
-    pub fn start_attempt(&mut self) {
+    pub(crate) fn start_attempt(&mut self) {
         self.succeeded_before = self.siblings.counts().succeeded;
     }
 
-    pub fn succeed(self) {
+    pub(crate) fn succeed(self) {
         self.siblings.counts().succeeded += 1;
     }
 
     /// Starts to wait for the other creates. Returns whether one is running, or has succeeded too late for the latest
     /// attempt.
-    pub fn wait_for_others(&mut self) -> bool {
+    pub(crate) fn wait_for_others(&mut self) -> bool {
         let mut counts = self.siblings.counts();
         if !std::mem::replace(&mut self.is_waiting, true) {
             counts.running -= 1;

@@ -17,7 +17,7 @@ tokio::task_local! {
 }
 
 /// Redacts the secrets of an RPC from a message. Returns `None` if they are unknown.
-pub type Redact = Box<dyn Fn(String) -> Option<String> + Send + Sync>;
+pub(crate) type Redact = Box<dyn Fn(String) -> Option<String> + Send + Sync>;
 
 /// The display of the RPC that the current task serves. The SDK retries API calls far below it.
 struct Rpc {
@@ -57,7 +57,7 @@ pub async fn reporting<T, E, F: Future<Output = ()>>(
 }
 
 /// Reports that an API call is about to be retried. Does nothing outside [`reporting`].
-pub fn report_call(call: &str, code: &str, message: &str, attempts: Option<u32>) {
+pub(crate) fn report_call(call: &str, code: &str, message: &str, attempts: Option<u32>) {
     let _ = RPC.try_with(|rpc| {
         let cause = cause(code, (rpc.redact)(message.to_owned()));
         let line = format!("{cause}; retrying {call}{}", limit(Remaining { time: None, attempts }));

@@ -51,7 +51,7 @@ pub(super) fn event_of(
 
 /// The time left until `at`. Zero means that it is long past, as with a wrong clock, and says nothing about the operation.
 #[allow(clippy::disallowed_methods)] // RetryAfter is a wall-clock time; it is turned into a duration right where it arrives
-pub fn until(at: SystemTime) -> Duration {
+pub(crate) fn until(at: SystemTime) -> Duration {
     time_left(at, SystemTime::now())
 }
 

@@ -28,7 +28,7 @@ use crate::http::guard::{self, RejectedResponse};
 use crate::identity::{MissingCredentials, is_transient_status, rejection};
 use event::{event_of, request_id_of, with_default_status};
 use prepared::Prepared;
-pub use retry_reporter::RetryReporter;
+pub(crate) use retry_reporter::RetryReporter;
 
 pub(super) mod event;
 mod list;
@@ -209,7 +209,7 @@ fn malformed(call: &'static str, message: &str) -> RequestError {
 }
 
 /// Converts an SDK error.
-pub fn request_error<E>(call: &'static str, error: SdkError<E, HttpResponse>) -> RequestError
+pub(crate) fn request_error<E>(call: &'static str, error: SdkError<E, HttpResponse>) -> RequestError
 where
     E: ProvideErrorMetadata + StdError + Send + Sync + 'static,
 {
@@ -276,7 +276,7 @@ fn transport_error(error: &(dyn StdError + 'static)) -> (CloudErrorKind, String,
 }
 
 /// An error code without namespace and without what some services append after a colon.
-pub fn code_name(code: &str) -> &str {
+pub(crate) fn code_name(code: &str) -> &str {
     let code = code.rsplit('#').next().unwrap_or(code);
     code.split(':').next().unwrap_or(code)
 }

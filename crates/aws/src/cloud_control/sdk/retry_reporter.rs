@@ -18,7 +18,7 @@ use crate::http::retry::MAX_HANDLER_CRASHES;
 
 /// Register it after `RetryPolicy`, which may lower the number of attempts.
 #[derive(Debug)]
-pub struct RetryReporter;
+pub(crate) struct RetryReporter;
 
 #[aws_smithy_runtime_api::client::interceptors::dyn_dispatch_hint]
 impl Intercept for RetryReporter {

@@ -55,7 +55,7 @@ pub fn record_message(severity: &str, text: &str) {
 }
 
 /// Captures the secrets that the RPC has found in a read.
-pub fn record_secrets(secrets: &Secrets) {
+pub(crate) fn record_secrets(secrets: &Secrets) {
     let _ = OBSERVED.try_with(|observed| observed.with(|seen| seen.secrets.extend(secrets.strings().cloned())));
 }
 

@@ -35,14 +35,14 @@ const TCP_KEEPALIVE: Duration = Duration::from_secs(30);
 
 /// An HTTP/1.1 client. Clones share the connection pool.
 #[derive(Debug, Clone)]
-pub struct Transport {
+pub(crate) struct Transport {
     /// Cloning the client itself would copy its settings for every request.
     client: Arc<Client<Connector, SdkBody>>,
     proxies: Arc<Proxies>,
 }
 
 impl Transport {
-    pub fn new(trust: Trust, proxies: Proxies) -> Self {
+    pub(crate) fn new(trust: Trust, proxies: Proxies) -> Self {
         let proxies = Arc::new(proxies);
         let connector = Connector { tls: Arc::new(trust.into_client_config()), proxies: proxies.clone() };
         let client = Client::builder(TokioExecutor::new()).pool_timer(TokioTimer::new()).build(connector);
@@ -50,14 +50,14 @@ impl Transport {
     }
 
     /// This client in the form that the SDK takes.
-    pub fn sdk_client(&self) -> SharedHttpClient {
+    pub(crate) fn sdk_client(&self) -> SharedHttpClient {
         let transport = self.clone();
         http::http_client_fn(move |settings, _| {
             SharedHttpConnector::new(SdkAdapter { transport: transport.clone(), read_timeout: settings.read_timeout() })
         })
     }
 
-    pub async fn send(&self, mut request: Request<SdkBody>) -> Result<Response<Incoming>, ConnectorError> {
+    pub(crate) async fn send(&self, mut request: Request<SdkBody>) -> Result<Response<Incoming>, ConnectorError> {
         // For HTTPS, the proxy's credentials go in the CONNECT request and must not reach the server.
         if request.uri().scheme_str() == Some("http")
             && let Some(authorization) =

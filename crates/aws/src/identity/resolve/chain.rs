@@ -31,7 +31,11 @@ impl Resolver<'_> {
     ///
     /// The selected profile does not exist; for `AWS_DEFAULT_PROFILE` that is only a warning. Other mistakes become
     /// [`Source::Invalid`] and fail on first use.
-    pub fn chain(&self, configured: &Credentials, warnings: &mut Vec<String>) -> Result<Chain, MissingCredentials> {
+    pub(crate) fn chain(
+        &self,
+        configured: &Credentials,
+        warnings: &mut Vec<String>,
+    ) -> Result<Chain, MissingCredentials> {
         warnings.extend_from_slice(&self.profiles.problems);
         let source = match configured {
             Credentials::Static { access_key, secret_key, token } => {

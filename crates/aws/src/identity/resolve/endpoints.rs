@@ -13,16 +13,16 @@ use crate::service_table::Service;
 
 /// The custom URL of each service that has one.
 #[derive(Debug, Clone)]
-pub struct ServiceUrls(BTreeMap<&'static str, String>);
+pub(crate) struct ServiceUrls(BTreeMap<&'static str, String>);
 
 impl Resolver<'_> {
     /// The custom URL for services that have none of their own.
-    pub fn base_url(&self) -> Option<String> {
+    pub(crate) fn base_url(&self) -> Option<String> {
         self.setting("endpoint_url").filter(|_| !self.ignores_endpoints())
     }
 
     /// The custom URLs of all services; `configured` takes precedence.
-    pub fn service_urls(&self, configured: &Endpoints) -> ServiceUrls {
+    pub(crate) fn service_urls(&self, configured: &Endpoints) -> ServiceUrls {
         let url = |name: &'static str| {
             // The services with an SDK client are named by their SDK IDs.
             let sdk_ids = Service::named(name).map_or(std::slice::from_ref(&name), |service| service.sdk_ids());
@@ -48,11 +48,11 @@ impl Resolver<'_> {
 }
 
 impl ServiceUrls {
-    pub fn get(&self, service: &str) -> Option<String> {
+    pub(crate) fn get(&self, service: &str) -> Option<String> {
         self.0.get(service).cloned()
     }
 
-    pub fn all(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = &str> {
         self.0.values().map(String::as_str)
     }
 }

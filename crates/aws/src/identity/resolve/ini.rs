@@ -15,7 +15,7 @@ pub(super) struct Document {
 }
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark. Other bytes are replaced, so a Latin-1 comment stays harmless.
-pub fn decode(bytes: &[u8]) -> String {
+pub(crate) fn decode(bytes: &[u8]) -> String {
     // Concatenated files have byte order marks in the middle, which would hide the header of an appended profile.
     encoding_rs::UTF_8.decode(bytes).0.replace('\u{feff}', "")
 }

@@ -21,7 +21,7 @@ use super::{IdentityError, MissingCredentials};
 use crate::config::{self, ConfigError, Connection, Environment};
 use profiles::{Profile, Profiles};
 
-pub use endpoints::ServiceUrls;
+pub(crate) use endpoints::ServiceUrls;
 pub(crate) use ini::decode;
 pub(crate) use proxy::Proxies;
 

@@ -15,13 +15,13 @@ use crate::config::Environment;
 
 /// `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`.
 #[derive(Debug)]
-pub struct Proxies {
+pub(crate) struct Proxies {
     by_scheme: Matcher,
     no_proxy: String,
 }
 
 impl Proxies {
-    pub fn from_environment(environment: Environment<'_>) -> Self {
+    pub(crate) fn from_environment(environment: Environment<'_>) -> Self {
         let variable = |name: &str| first_set(environment, &[name, &name.to_lowercase()]).unwrap_or_default().1;
         let url = |name| normalize_url(variable(name).trim());
         Self {
@@ -31,7 +31,7 @@ impl Proxies {
     }
 
     /// The proxy for a request, or `None` for a direct connection.
-    pub fn select(&self, uri: &Uri) -> Option<Intercept> {
+    pub(crate) fn select(&self, uri: &Uri) -> Option<Intercept> {
         let proxy = self.by_scheme.intercept(uri)?;
         let host = uri.host()?.trim_matches(['[', ']']).to_lowercase();
         let port = uri.port_u16().unwrap_or(if uri.scheme_str() == Some("https") { 443 } else { 80 });

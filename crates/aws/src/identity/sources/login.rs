@@ -18,12 +18,12 @@ use crate::identity::transient::{failure, is_outage};
 
 /// The `login_session` of a profile.
 #[derive(Debug)]
-pub struct Login {
-    pub profile: String,
+pub(crate) struct Login {
+    pub(crate) profile: String,
     /// The profile as messages name it.
-    pub origin: String,
-    pub session: String,
-    pub cache_directory: PathBuf,
+    pub(crate) origin: String,
+    pub(crate) session: String,
+    pub(crate) cache_directory: PathBuf,
 }
 
 impl Login {

@@ -31,16 +31,16 @@ const INSTANCE_GRACE_PERIOD: Duration = Duration::from_mins(5);
 
 /// The credential endpoint of an ECS task, an EKS pod or a local tool.
 #[derive(Debug)]
-pub struct Container {
-    pub url: Secret,
-    pub token: Option<Secret>,
+pub(crate) struct Container {
+    pub(crate) url: Secret,
+    pub(crate) token: Option<Secret>,
     /// Takes precedence over `token`, and is read for each fetch because it is rotated.
-    pub token_file: Option<String>,
+    pub(crate) token_file: Option<String>,
 }
 
 /// The EC2 instance metadata service.
 #[derive(Debug)]
-pub struct Instance {
+pub(crate) struct Instance {
     url: String,
     requires_token: bool,
     /// The explanation to report if the service has no credentials.
@@ -60,7 +60,7 @@ impl From<String> for FetchError {
 }
 
 impl Container {
-    pub fn ecs_url(path: &str) -> String {
+    pub(crate) fn ecs_url(path: &str) -> String {
         format!("http://{ECS_AGENT}{path}")
     }
 
@@ -102,7 +102,7 @@ async fn check_host(url: &str) -> Result<(), String> {
 }
 
 impl Instance {
-    pub fn new(url: String, requires_token: bool, not_found: MissingCredentials) -> Self {
+    pub(crate) fn new(url: String, requires_token: bool, not_found: MissingCredentials) -> Self {
         Self { url, requires_token, not_found, last: Mutex::default() }
     }
 

@@ -31,7 +31,7 @@ const TIMEOUT: Duration = Duration::from_secs(70);
 
 /// A source of base credentials, and the roles to assume with them in order.
 #[derive(Debug)]
-pub struct Chain {
+pub(crate) struct Chain {
     pub(super) source: Source,
     pub(super) roles: Vec<Role>,
 }

@@ -17,11 +17,11 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The `credential_process` of a profile.
 #[derive(Debug)]
-pub struct Process {
-    pub profile: String,
+pub(crate) struct Process {
+    pub(crate) profile: String,
     /// The profile as messages name it.
-    pub origin: String,
-    pub command: Secret,
+    pub(crate) origin: String,
+    pub(crate) command: Secret,
 }
 
 impl Process {

@@ -35,7 +35,7 @@ impl Fact {
     }
 
     /// A separate resource has the item with this key in a list of the resource `owner`.
-    pub fn refreshed_item(list: &SharedList, owner: &str, item: &str) -> Self {
+    pub(crate) fn refreshed_item(list: &SharedList, owner: &str, item: &str) -> Self {
         Self::Refreshed(digest(&[list.cfn_type, list.path, &owner.to_lowercase(), item]))
     }
 

@@ -120,7 +120,7 @@ impl Register {
 }
 
 impl Claims {
-    pub fn new(journal: Option<&std::path::Path>) -> Self {
+    pub(crate) fn new(journal: Option<&std::path::Path>) -> Self {
         Self { folder: journal.map(|journal| journal.join("runs")), run: Mutex::default() }
     }
 
@@ -142,7 +142,7 @@ impl Claims {
     }
 
     /// Removes this process's files.
-    pub fn end_run(&self) {
+    pub(crate) fn end_run(&self) {
         let mut run = self.run();
         run.shared = None;
         run.facts.shared = None;
@@ -158,7 +158,7 @@ impl Claims {
     }
 
     /// What the processes of an engine's run have in common.
-    pub fn run_id(&self) -> Option<String> {
+    pub(crate) fn run_id(&self) -> Option<String> {
         self.run().id.clone()
     }
 

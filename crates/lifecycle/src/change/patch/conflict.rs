@@ -3,14 +3,14 @@
 use value::PropertyPath;
 
 #[derive(Clone, PartialEq, Eq)]
-pub struct Conflict {
-    pub kind: ConflictKind,
+pub(crate) struct Conflict {
+    pub(crate) kind: ConflictKind,
     /// It may have the keys of a secret map.
-    pub path: PropertyPath,
+    pub(crate) path: PropertyPath,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum ConflictKind {
+pub(crate) enum ConflictKind {
     /// The program's entry at the path has a write-only or masked value, and no live entry is clearly the same.
     UnmatchedEntry,
     /// The program's value at the path stands beside a write-only secret, and has changed in AWS.

@@ -22,21 +22,21 @@ use crate::state::{masks, write_only};
 
 /// The parts of an update that are the same in each attempt.
 #[derive(Clone, Copy)]
-pub struct Intent<'a> {
-    pub resource_type: ResourceType,
-    pub schema: Option<&'a Schema>,
-    pub state: &'a StoredState,
-    pub plan: &'a Plan,
+pub(crate) struct Intent<'a> {
+    pub(crate) resource_type: ResourceType,
+    pub(crate) schema: Option<&'a Schema>,
+    pub(crate) state: &'a StoredState,
+    pub(crate) plan: &'a Plan,
     /// The inputs that are applied so far.
-    pub old: &'a Map,
-    pub new: &'a Map,
+    pub(crate) old: &'a Map,
+    pub(crate) new: &'a Map,
     /// The inputs from which the plan was made. `None` if an unfinished write may have changed the resource since.
-    pub planned: Option<&'a Map>,
-    pub ignore_changes: &'a IgnoreChanges,
-    pub retry: Option<&'a Retry>,
+    pub(crate) planned: Option<&'a Map>,
+    pub(crate) ignore_changes: &'a IgnoreChanges,
+    pub(crate) retry: Option<&'a Retry>,
 }
 
-pub enum Decision {
+pub(crate) enum Decision {
     /// The patch may be empty. `preserved` has its inputs, if ignored values make them differ from the engine's.
     Send {
         patch: Box<Patch>,
@@ -48,15 +48,15 @@ pub enum Decision {
 
 /// The live values that a patch drops although no program has set them, and that do not stop it.
 #[derive(Default)]
-pub struct Removals {
+pub(crate) struct Removals {
     /// The printable paths of those that someone had set before the stored read. The plan shows them.
-    pub foreign: Vec<PropertyPath>,
+    pub(crate) foreign: Vec<PropertyPath>,
     /// Those in entries that no read tells apart.
-    pub in_lookalikes: Vec<LiveChange>,
+    pub(crate) in_lookalikes: Vec<LiveChange>,
 }
 
 /// A reason to send nothing.
-pub enum Stop {
+pub(crate) enum Stop {
     /// The patch would remove these entries, which no plan has shown.
     UnlistedEntries(Vec<Entries>),
     /// The patch might reset an ignored value in these lists.
@@ -75,7 +75,7 @@ pub enum Stop {
 }
 
 /// Runs the passes of an update on the live `model`. `refusal` is set for a second attempt.
-pub fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'_>>) -> Result<Decision, ConvertError> {
+pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'_>>) -> Result<Decision, ConvertError> {
     let Intent { resource_type, schema, state, plan, old, new, ignore_changes, retry, .. } = intent;
 
     // 1. Give the ignored paths their live values.

@@ -11,7 +11,7 @@ use crate::model::marks::Rule;
 
 /// A JSON patch under construction. `Debug` omits the values, which may be plaintext secrets.
 #[derive(Default)]
-pub struct Patch {
+pub(crate) struct Patch {
     operations: Vec<Json>,
     pointer: String,
     /// The pointers of the `add` and `replace` operations.
@@ -20,35 +20,35 @@ pub struct Patch {
     /// The property transforms that failed to parse.
     pub(super) unreadable: Vec<Rule>,
     /// The property paths that the patch removes only because AWS has refused their values.
-    pub refused: Vec<String>,
+    pub(crate) refused: Vec<String>,
     /// Whether AWS has refused the removal of an object with a read-only value.
     pub(super) spares_read_only: bool,
     /// The pointers of the objects that stay for that reason.
-    pub spared: Vec<String>,
+    pub(crate) spared: Vec<String>,
     /// Whether the handler must run even if there is no operation.
-    pub must_be_sent: bool,
+    pub(crate) must_be_sent: bool,
     /// The reasons why the patch must not be sent.
     pub(super) conflicts: Vec<Conflict>,
 }
 
 impl Patch {
     /// Whether there is nothing to send.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.operations.is_empty()
     }
 
     /// The operations, in order.
-    pub fn operations(&self) -> &[Json] {
+    pub(crate) fn operations(&self) -> &[Json] {
         &self.operations
     }
 
     /// Returns the property transforms that failed to parse.
-    pub fn unreadable(&self) -> &[Rule] {
+    pub(crate) fn unreadable(&self) -> &[Rule] {
         &self.unreadable
     }
 
     /// Consumes the patch and returns its operations.
-    pub fn into_operations(self) -> Vec<Json> {
+    pub(crate) fn into_operations(self) -> Vec<Json> {
         self.operations
     }
 

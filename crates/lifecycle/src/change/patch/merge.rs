@@ -20,28 +20,28 @@ use crate::state::unlisted::Unlisted;
 
 /// One attempt at an update. No pass changes it.
 pub(super) struct Merge<'a> {
-    pub resource_type: ResourceType,
-    pub options: Options<'a>,
+    pub(crate) resource_type: ResourceType,
+    pub(crate) options: Options<'a>,
     /// `None` if the state has no inputs.
-    pub old: Option<&'a Map>,
-    pub new: &'a Map,
+    pub(crate) old: Option<&'a Map>,
+    pub(crate) new: &'a Map,
     /// Whether the program removes a write-only value that had an effect.
-    pub has_removal: bool,
-    pub transforms: EditTransforms<'a>,
+    pub(crate) has_removal: bool,
+    pub(crate) transforms: EditTransforms<'a>,
     /// The live model without the foreign entries of shared lists.
-    pub read: View<'a>,
+    pub(crate) read: View<'a>,
     /// Also without the unlisted tags of lists.
-    pub masked: View<'a>,
+    pub(crate) masked: View<'a>,
     /// Also with the old inputs in place of the masks in `live`. Its `model` still has them.
-    pub unmasked: View<'a>,
+    pub(crate) unmasked: View<'a>,
 }
 
 /// The live model as some passes see it. Its secrets are unmarked, so it must not be printed.
 pub(super) struct View<'a> {
     /// Under CloudFormation names.
-    pub model: &'a Json,
+    pub(crate) model: &'a Json,
     /// Under SDK names.
-    pub live: &'a Map,
+    pub(crate) live: &'a Map,
     origins: OnceCell<Origins>,
     evidence: OnceCell<Evidence>,
 }
@@ -50,15 +50,15 @@ pub(super) struct View<'a> {
 #[derive(Default)]
 pub(super) struct Draft {
     /// Empty if nothing changes.
-    pub patch: Patch,
+    pub(crate) patch: Patch,
     /// The entries of [`Merge::read`] that neither the old nor the new inputs have.
-    pub unlisted: Vec<Unlisted>,
+    pub(crate) unlisted: Vec<Unlisted>,
     /// Those among them that the patch would remove.
-    pub blocking: Vec<Entries>,
+    pub(crate) blocking: Vec<Entries>,
     /// The pointers of the nested objects in which the program changes a property.
-    pub changed: HashSet<String>,
+    pub(crate) changed: HashSet<String>,
     /// The top-level properties that must stay as they were read, because the update sends only tags.
-    pub omitted: Vec<&'static str>,
+    pub(crate) omitted: Vec<&'static str>,
 }
 
 impl<'a> Merge<'a> {

@@ -73,24 +73,25 @@ use crate::state::stored::StoredState;
 use merge::{Draft, Merge};
 use prune::{derived, excluded_entries, refused, rejected_items, repair, siblings};
 
-pub use audit::LiveChange;
-pub use conflict::{Conflict, ConflictKind};
-pub use decision::{Decision, Intent, Stop, decide};
-pub use prepare::ignored::Preserved;
-pub use prune::refused::Refusal;
-pub use resend::restored::Restored;
-pub use resend::retry::Retry;
+pub(crate) use audit::LiveChange;
+pub(crate) use conflict::Conflict;
+pub(crate) use conflict::ConflictKind;
+pub(crate) use decision::{Decision, Intent, Stop, decide};
+pub(crate) use prepare::ignored::Preserved;
+pub(crate) use prune::refused::Refusal;
+pub(crate) use resend::restored::Restored;
+pub(crate) use resend::retry::Retry;
 pub use unlisted::Entries;
 
 /// The inputs of a patch. `Debug` omits the model, whose secrets are unmarked.
 #[derive(Clone, Copy)]
 pub struct Update<'a> {
     /// The inputs of the last operation; `None` when the state has none.
-    pub old: Option<&'a Map>,
+    pub(crate) old: Option<&'a Map>,
     /// The desired inputs.
-    pub new: &'a Map,
+    pub(crate) new: &'a Map,
     /// The live model.
-    pub model: &'a Json,
+    pub(crate) model: &'a Json,
 }
 
 impl fmt::Debug for Update<'_> {
@@ -101,24 +102,24 @@ impl fmt::Debug for Update<'_> {
 
 /// When unchanged write-only values are sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Resend {
+pub(crate) enum Resend {
     WithChanges,
     Always,
 }
 
 /// The context of a patch beyond the inputs and the model.
 #[derive(Clone, Copy)]
-pub struct Options<'a> {
-    pub resend: Resend,
+pub(crate) struct Options<'a> {
+    pub(crate) resend: Resend,
     /// The type's schema. Without it, fewer invalid values are found.
-    pub schema: Option<&'a Schema>,
-    pub ignore_changes: &'a IgnoreChanges,
+    pub(crate) schema: Option<&'a Schema>,
+    pub(crate) ignore_changes: &'a IgnoreChanges,
     /// The state that knows the origins of the live values. Without it, all are unknown.
-    pub state: Option<&'a StoredState>,
+    pub(crate) state: Option<&'a StoredState>,
     /// Set for a second attempt.
-    pub refusal: Option<Refusal<'a>>,
+    pub(crate) refusal: Option<Refusal<'a>>,
     /// Set if a failed update has left a failed status, and the program still has its edit.
-    pub retry: Option<&'a Retry>,
+    pub(crate) retry: Option<&'a Retry>,
 }
 
 /// The two names of a property or map entry.

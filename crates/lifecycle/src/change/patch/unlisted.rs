@@ -20,12 +20,12 @@ use crate::state::unlisted::{Entry, Unlisted};
 
 /// Some entries of one list, for a message.
 pub struct Entries {
-    pub path: String,
-    pub labels: Vec<String>,
+    pub(crate) path: String,
+    pub(crate) labels: Vec<String>,
 }
 
 impl Entries {
-    pub fn of<'e>(list: &Unlisted, entries: impl IntoIterator<Item = &'e Entry>) -> Option<Self> {
+    pub(crate) fn of<'e>(list: &Unlisted, entries: impl IntoIterator<Item = &'e Entry>) -> Option<Self> {
         let labels: Vec<_> = entries.into_iter().map(|entry| entry.label.clone()).collect();
         if labels.is_empty() {
             return None;

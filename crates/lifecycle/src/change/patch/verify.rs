@@ -11,13 +11,13 @@ use serde_json::Value as Json;
 #[error("{op} {path}: {why}")]
 pub struct PatchError {
     /// The zero-based index of the operation.
-    pub index: usize,
+    pub(crate) index: usize,
     /// The name of the operation.
-    pub op: String,
+    pub(crate) op: String,
     /// The pointer of the operation.
-    pub path: String,
+    pub(crate) path: String,
     /// The reason.
-    pub why: &'static str,
+    pub(crate) why: &'static str,
 }
 
 /// Returns the patched model.

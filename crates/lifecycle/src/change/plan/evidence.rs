@@ -67,7 +67,7 @@ pub(super) fn is_empty_list(value: &Value) -> bool {
 }
 
 /// Whether removing the input `old` would leave the live object unchanged.
-pub fn removal_has_no_effect(old: &Value, live: &Value, place: Place) -> bool {
+pub(crate) fn removal_has_no_effect(old: &Value, live: &Value, place: Place) -> bool {
     let old = old.unsecret();
     let (Value::Object(own), Value::Object(actual)) = (old, live.unsecret()) else { return false };
 
@@ -99,7 +99,7 @@ fn member_stays(object: Object, name: &str, own: Option<&Value>, live: &Value) -
 }
 
 /// Whether a live property that the program did not write is removed, at least in part, from an object that has to stay.
-pub fn is_removable_member(object: Object, name: &str, live: &Value) -> bool {
+pub(crate) fn is_removable_member(object: Object, name: &str, live: &Value) -> bool {
     let (property, place) = object.member(name);
     let is_divisible = live.unsecret().as_object().is_some() && !place.marks.covered(Mark::CreateOnly);
     property.is_some_and(|property| !property.required()) && (is_divisible || !place.holds_fixed_value(live))

@@ -15,7 +15,7 @@ use crate::model::tags;
 use crate::state::secrets::secret_if;
 
 /// [`reset`] against the `recorded` inputs, which lack what Check has added under an ignored path in earlier runs.
-pub fn reset_checked(
+pub(crate) fn reset_checked(
     resource_type: ResourceType,
     ignored: &IgnoreChanges,
     recorded: &Map,
@@ -66,7 +66,7 @@ pub fn reset(paths: &[String], old: &Map, new: &Map) -> Option<Map> {
 }
 
 /// [`reset`] for parsed paths.
-pub fn with_old_values(ignored: &IgnoreChanges, old: &Map, new: Map) -> Map {
+pub(crate) fn with_old_values(ignored: &IgnoreChanges, old: &Map, new: Map) -> Map {
     if ignored.is_empty() {
         return new;
     }

@@ -3,14 +3,14 @@
 //! Only input changes count. A live value that differs from its input is not a change until a refresh stores it.
 
 mod coexistence;
-pub mod emit;
-pub mod evidence;
+pub(crate) mod emit;
+pub(crate) mod evidence;
 pub mod ignore;
 mod probe;
 pub mod replacement;
-pub mod sets;
-pub mod walk;
-pub mod withheld;
+pub(crate) mod sets;
+pub(crate) mod walk;
+pub(crate) mod withheld;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,45 +22,40 @@ use crate::model::resource_type::ResourceType;
 
 /// The recorded state that new inputs are compared with.
 #[derive(Debug, Clone, Copy)]
-pub struct Recorded<'a> {
+pub(crate) struct Recorded<'a> {
     /// The inputs of the last operation, if stored.
-    pub inputs: Option<&'a Map>,
+    pub(crate) inputs: Option<&'a Map>,
     /// The outputs of the last operation.
-    pub outputs: &'a Map,
+    pub(crate) outputs: &'a Map,
     /// Write-only values may be set in AWS although the inputs lack them, as after an import.
-    pub imported: bool,
+    pub(crate) imported: bool,
     /// A program wrote the immutable inputs.
-    pub written: bool,
+    pub(crate) written: bool,
 }
 
 /// The changes that were found.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Plan {
     /// Changed paths in Pulumi's syntax.
-    pub detailed: BTreeMap<String, ChangeKind>,
+    pub(crate) detailed: BTreeMap<String, ChangeKind>,
     /// The state needs an update that `detailed` does not show.
-    pub record_only: bool,
+    pub(crate) record_only: bool,
     /// Top-level names whose change replaces the resource.
-    pub replaces: BTreeSet<String>,
+    pub(crate) replaces: BTreeSet<String>,
     /// Changed paths that may need a replacement, depending on conditions that the schema does not state.
-    pub conditional: BTreeSet<String>,
+    pub(crate) conditional: BTreeSet<String>,
     /// The name of the tags property, if it changed.
-    pub tags: Option<String>,
+    pub(crate) tags: Option<String>,
     /// Property transforms that failed to parse.
-    pub unreadable: BTreeSet<Rule>,
+    pub(crate) unreadable: BTreeSet<Rule>,
     /// Whether the budget for property transforms was exhausted.
-    pub rules_ended: bool,
+    pub(crate) rules_ended: bool,
 }
 
 impl Plan {
-    /// Compares `news` with the stored state.
-    pub fn new(resource_type: impl Into<ResourceType>, recorded: Recorded<'_>, news: &Map) -> Self {
-        Self::of(resource_type.into(), recorded, news, true)
-    }
-
-    /// Like [`Self::new`]. `is_edit` is false if the engine's last inputs equal `news`: the program is unchanged, and
+    /// Compares `news` with the stored state. `is_edit` is false if the engine's last inputs equal `news`: the program is unchanged, and
     /// only the checkpoint is out of date.
-    pub fn of(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map, is_edit: bool) -> Self {
+    pub(crate) fn of(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map, is_edit: bool) -> Self {
         // Fast path: most resources are unchanged in a preview.
         if recorded.inputs == Some(news) {
             return Self::default();
@@ -72,7 +67,7 @@ impl Plan {
     }
 
     /// Whether neither the resource nor its state needs an update.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.detailed.is_empty() && !self.record_only
     }
 }

@@ -14,7 +14,7 @@ use crate::model::resource_type::ResourceType;
 
 impl Plan {
     /// Turns the replacements that only create-only parts of an unknown input suggest into updates.
-    pub fn limit_to_probe(&mut self, resource_type: ResourceType, news: &Map) {
+    pub(crate) fn limit_to_probe(&mut self, resource_type: ResourceType, news: &Map) {
         for (name, _) in news.iter().filter(|(_, value)| value.unsecret().is_unknown()) {
             if !Object::of(resource_type).member(name).1.is_immutable() && self.replaces.remove(name) {
                 self.detailed.insert(name.clone(), ChangeKind::Update);

@@ -12,7 +12,7 @@ use crate::model::resource_type::ResourceType;
 
 /// Returns `news` without the nulls that are the only change to an immutable value, and the top-level properties that
 /// had them. Returns `None` if there are none.
-pub fn nulls(resource_type: ResourceType, olds: &Map, news: &Map) -> Option<(Map, Vec<String>)> {
+pub(crate) fn nulls(resource_type: ResourceType, olds: &Map, news: &Map) -> Option<(Map, Vec<String>)> {
     let mut result: Option<(Map, Vec<String>)> = None;
     for (name, new) in news.iter().filter(|(_, new)| has_null(new)) {
         let Some(old) = olds.get(name) else { continue };

@@ -4,7 +4,7 @@
 //! AWS may fill in are omitted, because SDKs treat an absent output as unknown. Create-only values that AWS chose are
 //! preserved, and so is AWS's form of an unchanged identifier, such as `orders` for a database named `Orders`.
 
-pub mod stable;
+pub(crate) mod stable;
 
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Unknown, Value};

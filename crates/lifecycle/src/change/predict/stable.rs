@@ -13,7 +13,7 @@ include!(concat!(env!("OUT_DIR"), "/stable-outputs.rs"));
 
 /// The stable outputs of one type.
 #[derive(Debug)]
-pub struct Stable {
+pub(crate) struct Stable {
     resource: Resource,
     /// The type's name in camel case, computed lazily.
     name_prefix: OnceCell<String>,
@@ -25,7 +25,7 @@ pub struct Stable {
 
 impl Stable {
     /// The outputs of a type that are stable in an update from `old` inputs, if they are recorded, to `new` ones.
-    pub fn of(resource: Resource, old: Option<&Map>, new: &Map) -> Self {
+    pub(crate) fn of(resource: Resource, old: Option<&Map>, new: &Map) -> Self {
         let cfn_type = resource.cfn_type();
         let fixed = FIXED.iter().find(|(name, _)| *name == cfn_type).map_or(&[][..], |(_, names)| names);
         let is_unchanged = |input: &&str| old.is_some_and(|old| present(old.get(*input)) == present(new.get(*input)));
@@ -47,7 +47,7 @@ impl Stable {
     /// Whether the property `name` of the object at `path` (empty, or ending in `/`) is stable.
     ///
     /// Does not check whether the program changes the property itself.
-    pub fn contains(&self, path: &str, name: &str) -> bool {
+    pub(crate) fn contains(&self, path: &str, name: &str) -> bool {
         let by_path = match path {
             "" => {
                 [ALWAYS, self.fixed, self.dependent].iter().any(|names| names.contains(&name))
@@ -63,7 +63,7 @@ impl Stable {
     }
 
     /// Returns the sorted names of the stable and create-only outputs whose inputs are unchanged.
-    pub fn names(&self, outputs: &Map, old: &Map, new: &Map) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn names(&self, outputs: &Map, old: &Map, new: &Map) -> impl Iterator<Item = &'static str> {
         let object = Object::of(self.resource);
         let recorded = outputs.iter().filter_map(move |(name, output)| Some((object.properties.get(name)?, output)));
         recorded.filter_map(move |(property, output)| {
@@ -75,7 +75,7 @@ impl Stable {
     }
 
     /// The top-level properties that are parts of the identifier.
-    pub fn identifiers(&self) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn identifiers(&self) -> impl Iterator<Item = &'static str> {
         self.resource.primary_identifier().iter().filter(|part| !part.contains('/'))
     }
 }

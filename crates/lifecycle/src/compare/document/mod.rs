@@ -14,7 +14,7 @@ use digest::Digest;
 ///
 /// Formatting, key order and secretness are ignored. Null differs from absent (`"ResultPath": null` matters to a state
 /// machine), except for a structured value under [`Hidden::Assumed`], because stored outputs may lack their nulls.
-pub fn equivalent(one: &Value, other: &Value, against: Against) -> bool {
+pub(crate) fn equivalent(one: &Value, other: &Value, against: Against) -> bool {
     if let (Value::String(one), Value::String(other)) = (one.unsecret(), other.unsecret()) {
         return are_same_texts(one, other);
     }
@@ -69,7 +69,7 @@ fn same(one: &Json, other: &Json) -> bool {
 }
 
 /// Returns the array or object that a value is or encodes as a string.
-pub fn parsed(value: &Value) -> Option<Cow<'_, Value>> {
+pub(crate) fn parsed(value: &Value) -> Option<Cow<'_, Value>> {
     let document = match value.unsecret() {
         Value::String(text) => Cow::Owned(value::json::from_json(&json(text)?)),
         other => Cow::Borrowed(other),

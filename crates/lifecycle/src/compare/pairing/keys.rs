@@ -26,13 +26,13 @@ pub(super) fn identity() -> Comparison {
 }
 
 /// Whether the first key that both elements have differs in more than its case.
-pub fn has_another_key(one: &Value, other: &Value) -> bool {
+pub(crate) fn has_another_key(one: &Value, other: &Value) -> bool {
     let keys = SURE_KEYS.iter().find_map(|name| string_at(one, name).zip(string_at(other, name)));
     keys.is_some_and(|(one, other)| !one.eq_ignore_ascii_case(other))
 }
 
 /// The value that tells an element from the others, if it has one. A `type` may only be a setting.
-pub fn identifier_of(item: &Value, element: Place) -> Option<&Value> {
+pub(crate) fn identifier_of(item: &Value, element: Place) -> Option<&Value> {
     let mut names = key_properties(item, element).filter(|name| *name != "type");
     names.find_map(|name| item.unsecret().get(name).filter(|key| key.unsecret().as_str().is_some()))
 }

@@ -34,7 +34,7 @@ mod keys;
 mod pairs;
 mod passes;
 mod similarity;
-pub mod three_way;
+pub(crate) mod three_way;
 
 use value::Value;
 
@@ -43,9 +43,9 @@ use crate::model::place::Place;
 use keys::{KEYS, identifier_properties};
 use similarity::Veto;
 
-pub use keys::{has_another_key, identifier_of};
+pub(crate) use keys::{has_another_key, identifier_of};
 pub use pairs::Pairs;
-pub use pairs::unmatched;
+pub(crate) use pairs::unmatched;
 
 /// The evidence that makes two elements partners, in the order in which it counts.
 #[derive(Clone, Copy)]
@@ -79,7 +79,7 @@ pub enum By {
 impl By {
     /// The evidence with which a patch carries live values into the list at `place`. An edited list has three versions,
     /// so [`three_way`] pairs it instead.
-    pub fn for_patch(place: Place) -> Self {
+    pub(crate) fn for_patch(place: Place) -> Self {
         if place.is_set() { Self::Name } else { Self::Index }
     }
 }

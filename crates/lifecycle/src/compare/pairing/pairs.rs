@@ -13,17 +13,17 @@ pub struct Pairs<'a> {
     /// The reverse of `found`, once a caller needs it. The passes run before any caller, so they need not reset it.
     pub(super) inverse: OnceCell<Vec<Option<usize>>>,
     /// Whether a budget has ended a search, so that an element may lack a partner that it has.
-    pub is_cut_short: bool,
+    pub(crate) is_cut_short: bool,
 }
 
 impl<'a> Pairs<'a> {
     /// No element has a partner yet.
-    pub fn none(first: &'a [Value], second: &'a [Value]) -> Self {
+    pub(crate) fn none(first: &'a [Value], second: &'a [Value]) -> Self {
         Self { first, second, found: vec![None; first.len()], inverse: OnceCell::new(), is_cut_short: false }
     }
 
     /// Gives each unpaired element of the first list the partner that `route` suggests for its index, if that is free.
-    pub fn fill(mut self, route: impl Fn(usize) -> Option<usize>) -> Self {
+    pub(crate) fn fill(mut self, route: impl Fn(usize) -> Option<usize>) -> Self {
         let mut is_taken = taken(&self.found, self.second.len());
         for (index, found) in self.found.iter_mut().enumerate().filter(|(_, found)| found.is_none()) {
             *found = route(index).filter(|at| !std::mem::replace(&mut is_taken[*at], true));
@@ -38,39 +38,39 @@ impl<'a> Pairs<'a> {
     }
 
     /// The partner of an element of the first list.
-    pub fn second_of(&self, first: usize) -> Option<&'a Value> {
+    pub(crate) fn second_of(&self, first: usize) -> Option<&'a Value> {
         Some(&self.second[self.second_index(first)?])
     }
 
     /// The partner of an element of the second list.
-    pub fn first_of(&self, second: usize) -> Option<&'a Value> {
+    pub(crate) fn first_of(&self, second: usize) -> Option<&'a Value> {
         Some(&self.first[self.first_index(second)?])
     }
 
-    pub fn second_index(&self, first: usize) -> Option<usize> {
+    pub(crate) fn second_index(&self, first: usize) -> Option<usize> {
         *self.found.get(first)?
     }
 
-    pub fn first_index(&self, second: usize) -> Option<usize> {
+    pub(crate) fn first_index(&self, second: usize) -> Option<usize> {
         *self.inverse.get_or_init(|| self.inverted()).get(second)?
     }
 
     /// Each element of the first list, with its partner.
-    pub fn iter(&self) -> impl Iterator<Item = (&'a Value, Option<&'a Value>)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&'a Value, Option<&'a Value>)> {
         self.first.iter().enumerate().map(|(index, item)| (item, self.second_of(index)))
     }
 
     /// The indexes without a partner in the second list, in ascending order.
-    pub fn unpaired_seconds(&self) -> Vec<usize> {
+    pub(crate) fn unpaired_seconds(&self) -> Vec<usize> {
         unmatched(&self.found, self.second.len())
     }
 
-    pub fn pairs_every_first(&self) -> bool {
+    pub(crate) fn pairs_every_first(&self) -> bool {
         !self.found.contains(&None)
     }
 
     /// Whether the partners are in another order in the second list.
-    pub fn is_reordered(&self) -> bool {
+    pub(crate) fn is_reordered(&self) -> bool {
         !self.found.iter().flatten().is_sorted()
     }
 
@@ -80,7 +80,7 @@ impl<'a> Pairs<'a> {
     }
 
     /// The same for each element of the second list.
-    pub fn into_first_indexes(self) -> Vec<Option<usize>> {
+    pub(crate) fn into_first_indexes(self) -> Vec<Option<usize>> {
         self.inverted()
     }
 
@@ -96,7 +96,7 @@ impl<'a> Pairs<'a> {
 }
 
 /// The indexes below `length` that are not among the `partners`, in ascending order.
-pub fn unmatched(partners: &[Option<usize>], length: usize) -> Vec<usize> {
+pub(crate) fn unmatched(partners: &[Option<usize>], length: usize) -> Vec<usize> {
     let is_taken = taken(partners, length);
     (0..length).filter(|index| !is_taken[*index]).collect()
 }

@@ -11,36 +11,36 @@ use crate::model::place::{Place, present};
 
 /// A list in the old inputs, the new inputs and the live model, under SDK names.
 #[derive(Clone, Copy)]
-pub struct ListVersions<'a> {
+pub(crate) struct ListVersions<'a> {
     /// The place of the list itself.
-    pub place: Place,
+    pub(crate) place: Place,
     /// The place of each element.
-    pub element: Place,
-    pub old: &'a [Value],
-    pub new: &'a [Value],
-    pub live: &'a [Value],
+    pub(crate) element: Place,
+    pub(crate) old: &'a [Value],
+    pub(crate) new: &'a [Value],
+    pub(crate) live: &'a [Value],
 }
 
 /// The indexes of a new element in the live list and in the old input.
 #[derive(Clone, Copy)]
-pub struct Partner {
-    pub live: usize,
-    pub old: Option<usize>,
+pub(crate) struct Partner {
+    pub(crate) live: usize,
+    pub(crate) old: Option<usize>,
 }
 
-pub struct Pairing<'a> {
-    pub new_to_live: Pairs<'a>,
+pub(crate) struct Pairing<'a> {
+    pub(crate) new_to_live: Pairs<'a>,
     /// One for each new element.
-    pub partners: Vec<Option<Partner>>,
+    pub(crate) partners: Vec<Option<Partner>>,
     /// The live elements that have no partner because the edit leaves it unclear.
-    pub disputed: BTreeSet<usize>,
+    pub(crate) disputed: BTreeSet<usize>,
     /// The live elements whose unwritten values may lack a partner only because a budget has ended a search.
-    pub unsearched: Vec<usize>,
+    pub(crate) unsearched: Vec<usize>,
 }
 
 impl<'a> Pairing<'a> {
     /// `at` is the position of the new list in the inputs.
-    pub fn of(versions: ListVersions<'a>, at: InputPath<'_>) -> Self {
+    pub(crate) fn of(versions: ListVersions<'a>, at: InputPath<'_>) -> Self {
         if versions.place.is_set() { Self::of_set(versions, at) } else { Self::of_ordered(versions, at) }
     }
 
@@ -104,7 +104,7 @@ impl<'a> Pairing<'a> {
 }
 
 /// Whether an element could take values from a partner. A scalar cannot, so a list of scalars needs no pairing.
-pub fn has_containers(items: &[Value]) -> bool {
+pub(crate) fn has_containers(items: &[Value]) -> bool {
     items.iter().any(|item| matches!(item.unsecret(), Value::Array(_) | Value::Object(_)))
 }
 

@@ -14,7 +14,7 @@ use super::document;
 
 /// Whether two policies, each a JSON string or an object, are equivalent, ignoring secretness. Returns `None` if either
 /// is unknown or not a policy.
-pub fn equivalent(one: &Value, other: &Value) -> Option<bool> {
+pub(crate) fn equivalent(one: &Value, other: &Value) -> Option<bool> {
     let (one, other) = (Policy::of(one)?, Policy::of(other)?);
     // A bare account ID matches any partition.
     let partitions_match =
@@ -23,12 +23,12 @@ pub fn equivalent(one: &Value, other: &Value) -> Option<bool> {
 }
 
 /// A string that is equal only for statements with the same meaning; `None` for anything but a known object.
-pub fn statement_key(value: &Value) -> Option<String> {
+pub(crate) fn statement_key(value: &Value) -> Option<String> {
     canonical_statement(value).map(|(canonical, partitions)| format!("{canonical}{partitions:?}"))
 }
 
 /// The normalized statement, in which a root ARN is its account ID, and the partitions of such ARNs.
-pub fn canonical_statement(value: &Value) -> Option<(Json, BTreeSet<String>)> {
+pub(crate) fn canonical_statement(value: &Value) -> Option<(Json, BTreeSet<String>)> {
     let Json::Object(members) = json(value).filter(|_| !value.contains_unknown())? else { return None };
     let mut partitions = BTreeSet::new();
     let mut canonical = statement(members, &mut partitions);

@@ -2,6 +2,10 @@
 //!
 //! The budget counts work, so that the same inputs give the same plan on every machine. Using all of it takes a second
 //! or two. The time limit is only a backstop.
+#![allow(
+    clippy::disallowed_methods,
+    reason = "the time limit behind the budget of work stops a transform that would never end"
+)]
 
 use std::cell::Cell;
 use std::time::{Duration, Instant};
@@ -17,7 +21,7 @@ const MAX_TIME: Duration = Duration::from_secs(10);
 
 /// The remaining budget of one pass.
 #[derive(Debug)]
-pub struct Budget {
+pub(crate) struct Budget {
     evaluations: Cell<usize>,
     work: Cell<usize>,
     time: Cell<Duration>,
@@ -37,7 +41,7 @@ impl Default for Budget {
 
 impl Budget {
     /// Whether an evaluation was skipped because the budget was exhausted.
-    pub fn has_ended(&self) -> bool {
+    pub(crate) fn has_ended(&self) -> bool {
         self.exhausted.get()
     }
 

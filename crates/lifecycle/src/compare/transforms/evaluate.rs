@@ -10,7 +10,7 @@ use serde_json::{Map as JsonMap, Value as Json};
 use crate::panics;
 
 /// The timeout in milliseconds. Real expressions take microseconds, but a busy machine must not change a plan.
-pub const TIMEOUT_MILLIS: usize = 1000;
+pub(crate) const TIMEOUT_MILLIS: usize = 1000;
 
 /// The deepest expression in the schemas needs 45.
 const MAX_EVALUATION_DEPTH: usize = 64;
@@ -18,7 +18,7 @@ const MAX_EVALUATION_DEPTH: usize = 64;
 const MAX_VALUE_DEPTH: usize = 32;
 
 /// Longer strings are not evaluated, because a regular expression may take quadratic time.
-pub const MAX_STRING_BYTES: usize = 4096;
+pub(crate) const MAX_STRING_BYTES: usize = 4096;
 
 /// The expression cannot be parsed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub fn evaluate(expression: &str, members: &JsonMap<String, Json>) -> Result<Opt
 /// # Errors
 ///
 /// The expression cannot be parsed.
-pub fn evaluate_within(
+pub(crate) fn evaluate_within(
     expression: &str,
     members: &JsonMap<String, Json>,
     timeout_millis: usize,

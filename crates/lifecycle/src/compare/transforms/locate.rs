@@ -15,7 +15,7 @@ use crate::model::place::{Object, Place, Shape};
 /// An input value's position and ancestors.
 pub struct Leaf {
     /// The CloudFormation name of the nearest declared property.
-    pub name: String,
+    pub(crate) name: String,
     /// The path in the desired state.
     steps: Vec<String>,
     /// The enclosing objects, outermost first.
@@ -30,16 +30,16 @@ struct Ancestor {
 }
 
 /// The input object of an evaluation.
-pub struct Context {
+pub(crate) struct Context {
     /// The properties that the expression reads, spelled as in the expression.
-    pub members: JsonMap<String, Json>,
+    pub(crate) members: JsonMap<String, Json>,
     /// The steps from the object to the leaf.
     steps: Vec<String>,
 }
 
 impl Context {
     /// Replaces the leaf's value.
-    pub fn put(&mut self, value: &Json) {
+    pub(crate) fn put(&mut self, value: &Json) {
         let Some((first, rest)) = self.steps.split_first() else { return };
         let mut found = self.members.get_mut(first);
         for step in rest {
@@ -61,7 +61,7 @@ fn member<'j>(json: &'j mut Json, step: &str) -> Option<&'j mut Json> {
 
 impl Leaf {
     /// The value that `steps` lead to from the root of inputs.
-    pub fn find(desired: &Map, object: Object, unknowns: &Unknowns, steps: &[Step<'_>]) -> Option<Self> {
+    pub(crate) fn find(desired: &Map, object: Object, unknowns: &Unknowns, steps: &[Step<'_>]) -> Option<Self> {
         let mut leaf = Self { name: String::new(), steps: Vec::new(), enclosing: Vec::new() };
         let mut shape = Shape::Declared(object);
         let mut value: Option<&Value> = None;
@@ -114,18 +114,18 @@ impl Leaf {
     }
 
     /// Returns a cache key that uniquely identifies the leaf. It is not a JSON pointer.
-    pub fn pointer(&self) -> String {
+    pub(crate) fn pointer(&self) -> String {
         self.steps.join("\u{1f}")
     }
 
     /// The leaf's value in the document.
-    pub fn value<'d>(&self, document: &'d Json) -> Option<&'d Json> {
+    pub(crate) fn value<'d>(&self, document: &'d Json) -> Option<&'d Json> {
         walk(document, &self.steps)
     }
 
     /// Returns the candidate contexts, nearest first. If the expression reads the leaf, only ancestors through which it
     /// can reach the leaf qualify. Returns none if it reads an unknown.
-    pub fn contexts(&self, document: &Json, alternative: &Alternative<'_>) -> Vec<Context> {
+    pub(crate) fn contexts(&self, document: &Json, alternative: &Alternative<'_>) -> Vec<Context> {
         let reads_leaf = alternative.reads(&self.name);
         let mut contexts = Vec::new();
         for enclosing in self.enclosing.iter().rev() {
@@ -160,7 +160,7 @@ fn walk<'j>(json: &'j Json, steps: &[String]) -> Option<&'j Json> {
 }
 
 /// Removes unknowns from a value. Lists keep their length.
-pub fn known(value: &Value) -> Cow<'_, Value> {
+pub(crate) fn known(value: &Value) -> Cow<'_, Value> {
     if !value.contains_unknown() {
         return Cow::Borrowed(value);
     }

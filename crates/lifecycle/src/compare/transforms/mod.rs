@@ -9,11 +9,11 @@
 //! live value `default` for every input and hide each edit, so it counts only where the inputs are unchanged; see
 //! [`Constants`].
 
-pub mod budget;
+pub(crate) mod budget;
 mod edit;
 pub mod evaluate;
-pub mod locate;
-pub mod report;
+pub(crate) mod locate;
+pub(crate) mod report;
 pub mod split;
 mod unknowns;
 
@@ -36,13 +36,13 @@ use locate::Leaf;
 use split::Alternative;
 use unknowns::Unknowns;
 
-pub use edit::EditTransforms;
+pub(crate) use edit::EditTransforms;
 
 /// Whether to accept results that do not depend on the value: constants, and patterns that start with `.*`.
 ///
 /// `Allowed` also tells the comparison that the inputs are unchanged, which enables further equivalences.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Constants {
+pub(crate) enum Constants {
     /// Reject them, because they could hide a change in the program.
     Refused,
     /// Accept them, because the input is unchanged.
@@ -50,7 +50,7 @@ pub enum Constants {
 }
 
 /// The transforms over one operation's inputs, evaluated lazily.
-pub struct Transforms<'a> {
+pub(crate) struct Transforms<'a> {
     object: Object,
     desired: &'a Map,
     constants: Constants,
@@ -83,7 +83,7 @@ struct Outcome {
 
 impl<'a> Transforms<'a> {
     /// Prepares the transforms for `desired`.
-    pub fn of(resource_type: impl Into<ResourceType>, desired: &'a Map, constants: Constants) -> Self {
+    pub(crate) fn of(resource_type: impl Into<ResourceType>, desired: &'a Map, constants: Constants) -> Self {
         Self {
             object: Object::of(resource_type),
             desired,
@@ -99,22 +99,22 @@ impl<'a> Transforms<'a> {
     }
 
     /// Shares the budget of `other`, which belongs to the same pass over the inputs.
-    pub fn sharing(self, other: &Transforms<'_>) -> Self {
+    pub(crate) fn sharing(self, other: &Transforms<'_>) -> Self {
         Self { budget: Rc::clone(&other.budget), ..self }
     }
 
     /// Whether a rule was skipped because the [`budget`] was exhausted.
-    pub fn is_budget_exhausted(&self) -> bool {
+    pub(crate) fn is_budget_exhausted(&self) -> bool {
         self.budget.has_ended()
     }
 
     /// Whether results must depend on the value.
-    pub fn rejects_constants(&self) -> bool {
+    pub(crate) fn rejects_constants(&self) -> bool {
         self.constants == Constants::Refused
     }
 
     /// Returns the rules that failed to parse.
-    pub fn unreadable(&self) -> Vec<Rule> {
+    pub(crate) fn unreadable(&self) -> Vec<Rule> {
         self.unreadable.borrow().iter().copied().collect()
     }
 

@@ -7,12 +7,12 @@ use crate::model::marks::Rule;
 const MAX_QUOTED_CHARS: usize = 120;
 
 /// Returns a warning for each rule that failed to parse, to be shown once per process.
-pub fn unreadable(resource: Resource, rules: impl IntoIterator<Item = Rule>) -> Vec<String> {
+pub(crate) fn unreadable(resource: Resource, rules: impl IntoIterator<Item = Rule>) -> Vec<String> {
     rules.into_iter().map(|rule| warning(resource.cfn_type(), rule)).collect()
 }
 
 /// Returns the warning for an exhausted budget.
-pub fn ended(resource: Resource) -> String {
+pub(crate) fn ended(resource: Resource) -> String {
     format!(
         "{}: the inputs are too large to evaluate all property transforms; the diff may show spurious changes",
         resource.cfn_type()

@@ -23,12 +23,12 @@ impl<'e> Alternative<'e> {
     }
 
     /// Whether the expression may read this property: its name occurs outside literals, ignoring case.
-    pub fn reads(&self, name: &str) -> bool {
+    pub(crate) fn reads(&self, name: &str) -> bool {
         self.spelling(name).is_some()
     }
 
     /// Returns the expression's spelling of a property name. Some rules write `KmsKeyId` for `KMSKeyId`.
-    pub fn spelling(&self, name: &str) -> Option<&str> {
+    pub(crate) fn spelling(&self, name: &str) -> Option<&str> {
         if name.chars().all(is_name_char) {
             return closest(name, self.words.iter().map(String::as_str).filter(|word| word.eq_ignore_ascii_case(name)));
         }

@@ -6,20 +6,20 @@ use value::{Map, Value};
 
 /// The properties that contain unknowns, by the address of their object.
 #[derive(Debug, Default)]
-pub struct Unknowns {
+pub(crate) struct Unknowns {
     by_object: HashMap<*const Map, Vec<String>>,
 }
 
 impl Unknowns {
     /// Indexes `inputs`.
-    pub fn of(inputs: &Map) -> Self {
+    pub(crate) fn of(inputs: &Map) -> Self {
         let mut unknowns = Self::default();
         unknowns.members(inputs);
         unknowns
     }
 
     /// Returns the properties of an input object that contain unknowns.
-    pub fn among(&self, members: &Map) -> &[String] {
+    pub(crate) fn among(&self, members: &Map) -> &[String] {
         self.by_object.get(&std::ptr::from_ref(members)).map_or(&[], Vec::as_slice)
     }
 

@@ -18,7 +18,7 @@ use super::manual::PROGRAM;
 const UNKNOWN_STACK_FLAG: &str = "--stack <STACK>";
 
 /// The step for a resource that may have changed. [`Pulumi::fill_in`] names the stack.
-pub const REFRESH_FIRST: &str =
+pub(crate) const REFRESH_FIRST: &str =
     "run `pulumi refresh --stack <STACK>`, then retry; the provider will wait for the request if it is still running";
 
 /// Formats the `pulumi` commands for one stack. Without `--stack`, they would act on the selected one.
@@ -79,7 +79,7 @@ impl<'a> Pulumi<'a> {
     }
 
     /// Leaves the drift of other resources unrecorded, unless no flag can select this one.
-    pub fn refresh_one(self, urn: &Urn) -> String {
+    pub(crate) fn refresh_one(self, urn: &Urn) -> String {
         self.selecting("refresh", "--target", urn).unwrap_or_else(|_| self.refresh())
     }
 
@@ -93,21 +93,21 @@ impl<'a> Pulumi<'a> {
     }
 
     /// Deploys one resource, and creates no other.
-    pub fn update(self, urn: &Urn) -> Result<String, Wildcard> {
+    pub(crate) fn update(self, urn: &Urn) -> Result<String, Wildcard> {
         self.selecting("up", "--target", urn)
     }
 
     /// Refreshes one resource and deploys it.
-    pub fn refresh_and_update(self, urn: &Urn) -> Result<String, Wildcard> {
+    pub(crate) fn refresh_and_update(self, urn: &Urn) -> Result<String, Wildcard> {
         self.selecting("up --refresh", "--target", urn)
     }
 
     /// Deploys everything but one resource and its dependents.
-    pub fn exclude(self, urn: &Urn) -> Result<String, Wildcard> {
+    pub(crate) fn exclude(self, urn: &Urn) -> Result<String, Wildcard> {
         Ok(self.command("up", &format!("{} --exclude-dependents", selection("--exclude", urn)?)))
     }
 
-    pub fn destroy(self, urn: &Urn) -> Result<String, Wildcard> {
+    pub(crate) fn destroy(self, urn: &Urn) -> Result<String, Wildcard> {
         self.selecting("destroy", "--target", urn)
     }
 
@@ -126,7 +126,7 @@ impl<'a> Pulumi<'a> {
     ///
     /// A URN has only the type of its parent. The provider's is a placeholder too, because the import would give a
     /// provider that the state lacks no settings, and so look in the default region.
-    pub fn import(self, urn: &Urn, id: Argument<'_>, provider: &ProviderFlags) -> String {
+    pub(crate) fn import(self, urn: &Urn, id: Argument<'_>, provider: &ProviderFlags) -> String {
         let is_child = urn.qualified_type() != urn.type_token();
         let options = [(is_child, " --parent <PARENT_URN>"), (provider.is_explicit, " --provider <PROVIDER_URN>")];
         let options: String = options.into_iter().filter_map(|(applies, option)| applies.then_some(option)).collect();

@@ -20,7 +20,7 @@ const MAX_ENCODED_LENGTH: usize = 16 * 1024;
 /// | escaped once or twice, with `\u` for non-ASCII characters or `<`, `>` and `&` | embedded JSON |
 /// | percent-encoded, with spaces as `%20` or `+` | URLs and forms |
 /// | standard and URL-safe Base64, at any offset | headers, user data |
-pub fn encodings(text: &str) -> Vec<String> {
+pub(crate) fn encodings(text: &str) -> Vec<String> {
     let mut found = vec![text.to_owned()];
     let is_short = text.len() <= MAX_ENCODED_LENGTH;
     let mut plain = vec![text];

@@ -10,7 +10,7 @@ use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 
 /// Copies such a name from `olds` to `news`, if its property is immutable.
-pub fn preserve(resource_type: ResourceType, urn: &Urn, olds: &Map, news: &mut Map) {
+pub(crate) fn preserve(resource_type: ResourceType, urn: &Urn, olds: &Map, news: &mut Map) {
     for (name, old) in olds {
         if !news.contains_key(name)
             && may_be_autonamed(resource_type.cfn_type(), name)

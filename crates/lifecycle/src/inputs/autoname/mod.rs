@@ -9,8 +9,8 @@
 
 mod affixes;
 mod fit;
-pub mod former;
-pub mod nested;
+pub(crate) mod former;
+pub(crate) mod nested;
 pub mod origin;
 mod random;
 mod stems;
@@ -25,7 +25,6 @@ use crate::model::requests::FailureKind;
 use crate::model::requests::{AutoNamingSettings, CheckFailure, EngineNaming, EngineNamingMode};
 
 use fit::Fit;
-pub use stems::stems;
 use stems::variants;
 
 /// The default number of random characters.
@@ -36,7 +35,7 @@ const MAX_RANDOM_LENGTH: usize = 256;
 
 /// A failure to generate a name.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum NamingError {
+pub(crate) enum NamingError {
     /// Both the engine and the provider configure autonaming.
     #[error("both `pulumi:autonaming` and `aws-native:autoNaming` are set; remove one of them")]
     Conflict,
@@ -84,19 +83,19 @@ enum NewName {
 
 /// The naming parameters of one resource.
 #[derive(Debug, Clone, Copy)]
-pub struct Naming<'a> {
+pub(crate) struct Naming<'a> {
     /// The type's naming constraints.
-    pub spec: AutoName,
+    pub(crate) spec: AutoName,
     /// The resource's name in the program.
-    pub logical_name: &'a str,
+    pub(crate) logical_name: &'a str,
     /// The engine's options.
-    pub engine: Option<&'a EngineNaming>,
+    pub(crate) engine: Option<&'a EngineNaming>,
     /// The provider's configuration.
-    pub settings: Option<AutoNamingSettings>,
+    pub(crate) settings: Option<AutoNamingSettings>,
     /// The seed for the random characters.
-    pub seed: &'a [u8],
+    pub(crate) seed: &'a [u8],
     /// The schema's pattern for names.
-    pub characters: Option<NamePattern<'a>>,
+    pub(crate) characters: Option<NamePattern<'a>>,
 }
 
 impl Naming<'_> {
@@ -104,7 +103,7 @@ impl Naming<'_> {
     /// pattern rejects every generated name.
     ///
     /// If the service would reject every generated name, returns the failure to report in case the name is required.
-    pub fn apply(
+    pub(crate) fn apply(
         self,
         rule: Option<&NameRule>,
         olds: &Map,
@@ -262,7 +261,7 @@ fn trim_middle(name: &str, budget: usize) -> String {
 ///
 /// Engine patterns other than `${name}-${hex(n)}` are not recognized, because `bucket-backup` would match
 /// `${name}-${alphanum(6)}`.
-pub fn looks_generated(logical_name: &str, name: &str) -> bool {
+pub(crate) fn looks_generated(logical_name: &str, name: &str) -> bool {
     let name = name.strip_suffix(".fifo").unwrap_or(name);
     random_parts(NameForm::default(), logical_name, name).into_iter().any(looks_random)
 }
@@ -323,7 +322,7 @@ fn is_lowercase_hex(character: char) -> bool {
 
 /// Whether a hexadecimal suffix looks random: seven characters, or more that mix digits and letters. The mix excludes
 /// eight-digit dates, account IDs and long words.
-pub fn looks_random(random: &str) -> bool {
+pub(crate) fn looks_random(random: &str) -> bool {
     let digits = random.bytes().filter(u8::is_ascii_digit).count();
     match random.len() {
         RANDOM_LENGTH => true,

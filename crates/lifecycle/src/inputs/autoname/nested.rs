@@ -7,7 +7,7 @@ use crate::model::names::{NameRule, value_at};
 
 /// Whether an object that describes the resource itself, such as the `samplingRule` of a `SamplingRule`, repeats its
 /// name property. Other objects name other things: `command.name` of a Glue job is the kind of its command.
-pub fn has_name(resource: Resource, news: &Map) -> bool {
+pub(crate) fn has_name(resource: Resource, news: &Map) -> bool {
     let Some(spec) = resource.auto_name() else { return false };
     let noun = resource.cfn_type().rsplit("::").next().unwrap_or_default();
     resource.properties().iter().any(|outer| {
@@ -21,7 +21,7 @@ pub fn has_name(resource: Resource, news: &Map) -> bool {
 ///
 /// The Go provider generates a name for inputs that have none at the top level, and then replaces the resource. With the
 /// copy in the state, a stack can switch back to it.
-pub fn copy_name(resource: Resource, olds: &Map, news: &mut Map) {
+pub(crate) fn copy_name(resource: Resource, olds: &Map, news: &mut Map) {
     let (Some(spec), Some(path)) = (resource.auto_name(), NameRule::of(resource).and_then(|rule| rule.nested)) else {
         return;
     };

@@ -24,7 +24,7 @@ pub enum NameOrigin {
 
 impl NameOrigin {
     /// Whether the provider chose the name in `inputs`. Without a result from Check, the spelling decides.
-    pub fn is_automatic(checked: Option<Self>, spec: AutoName, urn: &Urn, inputs: &Map) -> bool {
+    pub(crate) fn is_automatic(checked: Option<Self>, spec: AutoName, urn: &Urn, inputs: &Map) -> bool {
         checked.map_or_else(|| has_generated_name(spec, urn, inputs), |origin| origin != Self::Program)
     }
 }
@@ -42,7 +42,7 @@ pub struct CheckedName {
 
 impl CheckedName {
     /// The origin of the name in `inputs`, if it is this one.
-    pub fn origin_in(&self, inputs: &Map) -> Option<NameOrigin> {
+    pub(crate) fn origin_in(&self, inputs: &Map) -> Option<NameOrigin> {
         (inputs.get(&self.property)?.unsecret() == self.name.unsecret()).then_some(self.origin)
     }
 

@@ -13,7 +13,7 @@ const ALPHABET: &[u8; 16] = b"0123456789abcdef";
 /// Returns `length` hexadecimal characters, keyed by the SHA-256 of `seed`.
 ///
 /// Each character consumes one number. As in the Go provider, the 16 largest values are rejected.
-pub fn hex(seed: &[u8], length: usize) -> String {
+pub(crate) fn hex(seed: &[u8], length: usize) -> String {
     let mut numbers = ChaCha8Rand::new(Sha256::digest(seed).into());
     let accepted = std::iter::from_fn(|| numbers.next()).filter(|number| *number < u64::MAX - u64::MAX % 16);
     accepted.take(length).map(|number| ALPHABET[(number % 16) as usize] as char).collect()

@@ -8,7 +8,7 @@ const PUNCTUATION: [&str; 6] = ["._-", "_-", ".-", "-", "_", ""];
 /// Returns distinct variants of `name`, least changed first: with less punctuation, then also lowercased.
 ///
 /// Each run of removed characters becomes one separator, except at either end.
-pub fn stems(form: NameForm, name: &str) -> Vec<String> {
+pub(crate) fn stems(form: NameForm, name: &str) -> Vec<String> {
     let separator = match form.separator {
         Separator::Dash => Some('-'),
         Separator::Underscore => Some('_'),

@@ -18,7 +18,7 @@ use super::schema::{Node, Schema, names};
 use super::walk::is_plausible;
 
 /// Removes all but one property of each exclusive group, at any depth. Required properties always stay.
-pub fn keep_one(resource: Resource, schema: &Schema, inputs: &mut Map) {
+pub(crate) fn keep_one(resource: Resource, schema: &Schema, inputs: &mut Map) {
     let Some(root) = schema.root() else { return };
     let original = inputs.clone();
     let mut value = Value::Object(std::mem::take(inputs));

@@ -19,13 +19,13 @@ use crate::model::requests::CheckFailure;
 
 /// A violated constraint. Only the message may be printed; the rest can contain secrets.
 pub(super) struct Finding {
-    pub message: CheckFailure,
+    pub(crate) message: CheckFailure,
     /// The problem and the path without indexes, which moving an element does not change.
-    pub identity: String,
+    pub(crate) identity: String,
     /// The offending value, unless a part of it is unknown. It is empty if the value does not matter.
-    pub value: Option<String>,
+    pub(crate) value: Option<String>,
     /// Whether it is about a date that has passed. Such a finding always warns and never fails.
-    pub is_dated: bool,
+    pub(crate) is_dated: bool,
 }
 
 /// The findings in the old inputs: the offending values of each [`Finding::identity`].

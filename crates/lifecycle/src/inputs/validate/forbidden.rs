@@ -12,9 +12,9 @@ use super::schema::{Node, names};
 #[derive(Debug, Default)]
 pub(super) struct ForbiddenProperties {
     /// The SDK names of the properties.
-    pub names: Vec<String>,
+    pub(crate) names: Vec<String>,
     /// Whether their values matter, rather than only their presence.
-    pub by_value: bool,
+    pub(crate) by_value: bool,
 }
 
 /// Describes a value that matches the `not` schema.

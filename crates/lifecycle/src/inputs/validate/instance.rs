@@ -12,11 +12,11 @@ const MAX_DEPTH: usize = 100;
 /// An input value. It contains plaintext secrets and must not be printed.
 #[derive(Clone)]
 pub(super) struct Instance<'a> {
-    pub shape: Shape<'a>,
+    pub(crate) shape: Shape<'a>,
     /// Whether it is inside a secret. It must not be quoted, and missing properties may be supplied later.
-    pub secret: bool,
+    pub(crate) secret: bool,
     /// Whether the metadata declares no type for it.
-    pub is_free_form: bool,
+    pub(crate) is_free_form: bool,
 }
 
 #[derive(Clone)]

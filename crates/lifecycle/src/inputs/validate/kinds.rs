@@ -25,8 +25,8 @@ enum Strictness {
 /// The failures of a value that goes through the untyped arm of a union, against the only typed arm of its JSON type.
 /// They replace the schema's doubts about the value, which are less specific.
 pub(super) struct Mistyped {
-    pub property: String,
-    pub failures: Vec<Finding>,
+    pub(crate) property: String,
+    pub(crate) failures: Vec<Finding>,
 }
 
 /// Validates `inputs`. Enum values are checked only if `check_enums` is set.

@@ -101,8 +101,8 @@ pub(super) struct Range {
 /// One end of a range.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Bound {
-    pub value: f64,
-    pub exclusive: bool,
+    pub(crate) value: f64,
+    pub(crate) exclusive: bool,
 }
 
 impl Range {

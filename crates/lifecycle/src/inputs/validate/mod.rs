@@ -25,7 +25,7 @@ use findings::{Existing, Finding};
 pub use schema::{NamePattern, Schema, Schemas};
 
 mod combinations;
-pub mod exclusive;
+pub(crate) mod exclusive;
 mod findings;
 mod forbidden;
 mod instance;
@@ -37,7 +37,7 @@ mod outdated;
 mod path;
 pub mod rules;
 mod schema;
-pub mod size;
+pub(crate) mod size;
 mod walk;
 
 #[cfg(test)]
@@ -49,16 +49,16 @@ pub struct Validation {
     /// Failures, in no particular order.
     pub failures: Vec<CheckFailure>,
     /// Schema violations. They are warnings unless `strictValidation` is set.
-    pub doubts: Vec<CheckFailure>,
+    pub(crate) doubts: Vec<CheckFailure>,
 }
 
 /// The context of a validation.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Given<'a> {
     /// The type's schema. Without it, only the metadata is used.
-    pub schema: Option<&'a Schema>,
+    pub(crate) schema: Option<&'a Schema>,
     /// The autonamed property, if the program does not set it. Its value is not validated against the schema.
-    pub generated: Option<&'a str>,
+    pub(crate) generated: Option<&'a str>,
 }
 
 impl Validation {
@@ -70,7 +70,7 @@ impl Validation {
     /// Validates `news`, and omits the violations that the deployed inputs `olds` also have.
     ///
     /// That includes a missing required property that is nested or write-only, because an import produces such inputs.
-    pub fn since(resource: Resource, olds: &Map, news: &Map, given: Given<'_>) -> Self {
+    pub(crate) fn since(resource: Resource, olds: &Map, news: &Map, given: Given<'_>) -> Self {
         let mut found = Findings::of(resource, news, given);
         let has_findings = !found.failures.is_empty() || !found.doubts.is_empty();
         if has_findings && !olds.is_empty() {

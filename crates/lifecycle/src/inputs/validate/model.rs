@@ -21,24 +21,24 @@ const MAX_NODES: usize = 256;
 
 /// The subschemas that apply to one value. Without a schema there are none, and everything is valid.
 #[derive(Debug, Clone, Default)]
-pub struct Rules<'s>(Vec<Node<'s>>);
+pub(crate) struct Rules<'s>(Vec<Node<'s>>);
 
 /// The properties of an object that can exclude others.
 #[derive(Debug, Default)]
-pub struct Written<'a> {
+pub(crate) struct Written<'a> {
     /// The properties that the program sets.
-    pub all: BTreeSet<&'a str>,
+    pub(crate) all: BTreeSet<&'a str>,
     /// Those of them that the update changes, except write-only ones.
-    pub changed: BTreeSet<&'a str>,
+    pub(crate) changed: BTreeSet<&'a str>,
 }
 
 impl<'s> Rules<'s> {
-    pub fn of(schema: Option<&'s Schema>) -> Self {
+    pub(crate) fn of(schema: Option<&'s Schema>) -> Self {
         Self(schema.and_then(Schema::root).into_iter().collect())
     }
 
     /// Follows references, `allOf`, and the alternative that `json` selects.
-    pub fn expanded(&self, json: &Json) -> Self {
+    pub(crate) fn expanded(&self, json: &Json) -> Self {
         let (mut nodes, mut pending) = (Vec::new(), self.0.clone());
         while let Some(node) = pending.pop().filter(|_| nodes.len() < MAX_NODES) {
             nodes.push(node);
@@ -53,20 +53,20 @@ impl<'s> Rules<'s> {
         Self(nodes)
     }
 
-    pub fn member(&self, name: &str) -> Self {
+    pub(crate) fn member(&self, name: &str) -> Self {
         Self(self.0.iter().flat_map(|node| node.member(name)).collect())
     }
 
-    pub fn element(&self, index: usize) -> Self {
+    pub(crate) fn element(&self, index: usize) -> Self {
         Self(self.0.iter().filter_map(|node| node.element(index)).collect())
     }
 
-    pub fn requires(&self, name: &str) -> bool {
+    pub(crate) fn requires(&self, name: &str) -> bool {
         self.0.iter().any(|node| requires(*node, name))
     }
 
     /// Whether `object` would violate a rule without this property, as far as it does not already.
-    pub fn needs(&self, name: &str, object: &JsonMap<String, Json>) -> bool {
+    pub(crate) fn needs(&self, name: &str, object: &JsonMap<String, Json>) -> bool {
         let dependencies =
             self.0.iter().flat_map(|node| node.entries("dependencies").chain(node.entries("dependentRequired")));
         let mut dependencies = dependencies.filter(|(source, _)| object.contains_key(*source));
@@ -77,7 +77,7 @@ impl<'s> Rules<'s> {
             || (self.rejects(&rest.into()) && !self.rejects(&object.clone().into()))
     }
 
-    pub fn rejects(&self, json: &Json) -> bool {
+    pub(crate) fn rejects(&self, json: &Json) -> bool {
         let value = value::json::from_json(json);
         // The keywords beside a `$ref` count too.
         let own_keywords = |node: Node<'_>| keywords::check(node, &Instance::free_form(&value), &mut Vec::new());
@@ -85,7 +85,7 @@ impl<'s> Rules<'s> {
     }
 
     /// The properties of `object` that the program does not set and that the written ones exclude.
-    pub fn excluded(&self, object: &JsonMap<String, Json>, written: &Written<'_>) -> BTreeSet<&'s str> {
+    pub(crate) fn excluded(&self, object: &JsonMap<String, Json>, written: &Written<'_>) -> BTreeSet<&'s str> {
         let mut excluded = BTreeSet::new();
         if written.all.is_empty() || written.all.len() == object.len() {
             return excluded;
@@ -188,7 +188,7 @@ impl Conflict<'_> {
 }
 
 /// Whether a value is null, an empty string, or a container of nothing else.
-pub fn is_empty(json: &Json) -> bool {
+pub(crate) fn is_empty(json: &Json) -> bool {
     match json {
         Json::Null => true,
         Json::String(text) => text.is_empty(),

@@ -42,7 +42,7 @@ impl NamePattern<'_> {
 }
 
 impl<'s> NamePattern<'s> {
-    pub fn text(self) -> &'s str {
+    pub(crate) fn text(self) -> &'s str {
         self.node.text("pattern").unwrap_or_default()
     }
 }
@@ -70,23 +70,23 @@ impl Schema {
     }
 
     /// Whether the schema requires a top-level input. The metadata marks an autonamed one as optional.
-    pub fn requires(&self, resource: Resource, name: &str) -> bool {
+    pub(crate) fn requires(&self, resource: Resource, name: &str) -> bool {
         let cfn_name = resource.properties().get(name).map(|property| property.cfn_name());
         names(self.root.get("required")).any(|required| Some(required) == cfn_name)
     }
 
     /// Whether the type has left the schemas, and this one was rebuilt from the released API.
-    pub fn is_retired(&self) -> bool {
+    pub(crate) fn is_retired(&self) -> bool {
         self.root.get(cfn::RETIRED_KEYWORD).is_some()
     }
 
     /// Whether the type supports tags, if the schema states that.
-    pub fn is_taggable(&self) -> Option<bool> {
+    pub(crate) fn is_taggable(&self) -> Option<bool> {
         self.root.pointer("/tagging/taggable").or(self.root.get("taggable"))?.as_bool()
     }
 
     /// An empty map or list, if a top-level property allows exactly one of the two.
-    pub fn empty_collection(&self, cfn_name: &str) -> Option<Value> {
+    pub(crate) fn empty_collection(&self, cfn_name: &str) -> Option<Value> {
         let node = self.root()?.below("properties", cfn_name)?.resolved()?;
         let allows = |kind| node.text("type") == Some(kind) || node.names("type").any(|name| name == kind);
         match (allows("object"), allows("array")) {

@@ -8,7 +8,7 @@ const MAX_DESIRED_STATE_CHARS: usize = 262_144;
 const MAX_SCALAR_CHARS: usize = 400;
 
 /// A warning if the known inputs alone exceed the limit.
-pub fn warning(inputs: &Map) -> Option<String> {
+pub(crate) fn warning(inputs: &Map) -> Option<String> {
     if members_bound(inputs) <= MAX_DESIRED_STATE_CHARS {
         return None;
     }

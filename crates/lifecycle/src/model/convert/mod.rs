@@ -6,10 +6,11 @@ pub mod from_cfn;
 pub mod to_cfn;
 
 pub use from_cfn::from_cfn;
-pub use to_cfn::{MAX_EXACT_INTEGER, Select, kind_name, to_cfn, value_to_cfn};
+pub(crate) use to_cfn::kind_name;
+pub use to_cfn::{MAX_EXACT_INTEGER, Select, to_cfn, value_to_cfn};
 
 /// The maximum nesting depth, which prevents stack overflows.
-pub const MAX_DEPTH: usize = value::MAX_DEPTH;
+pub(crate) const MAX_DEPTH: usize = value::MAX_DEPTH;
 
 /// A value that cannot be converted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

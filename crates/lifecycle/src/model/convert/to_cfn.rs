@@ -110,7 +110,7 @@ fn convert(value: &Value, place: Place, select: Select, depth: usize) -> Result<
 }
 
 /// Returns the placeholder for a null or excluded element, so that its array keeps its length.
-pub fn empty_like(item: &Value) -> Json {
+pub(crate) fn empty_like(item: &Value) -> Json {
     match item.unsecret() {
         Value::Object(_) => Json::Object(JsonMap::new()),
         _ => Json::Null,
@@ -140,7 +140,7 @@ fn number_to_json(number: f64, ty: Type) -> Result<Json, ConvertError> {
 }
 
 /// Returns the name of a type for messages, with its article.
-pub fn kind_name(ty: Type) -> &'static str {
+pub(crate) fn kind_name(ty: Type) -> &'static str {
     match ty {
         Type::Any => "any value",
         Type::Boolean => "a bool",

@@ -20,7 +20,7 @@ use value::{Map, Value};
 
 pub use self::identifiers::is_in_identifier;
 pub use self::labeled::has_labeled;
-pub use self::names::mentions_credential;
+pub(crate) use self::names::mentions_credential;
 pub use self::names::{is_credential as is_credential_name, is_label, is_value};
 
 /// Whether text is a credential by its name or its format.
@@ -29,14 +29,14 @@ pub fn is_credential(name: &str, text: &str) -> bool {
 }
 
 /// Whether text is a credential by its name alone.
-pub fn is_named_credential(name: &str, text: &str) -> bool {
+pub(crate) fn is_named_credential(name: &str, text: &str) -> bool {
     // `credentials` is often the ARN of a role, and `USE_TOKEN` a switch.
     let is_switch = ["true", "false"].iter().any(|word| text.eq_ignore_ascii_case(word));
     names::is_credential(name) && !text.is_empty() && !text.starts_with("arn:") && !is_switch
 }
 
 /// The parts of a secret text that may be its credential.
-pub fn credential_parts(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn credential_parts(text: &str) -> impl Iterator<Item = &str> {
     prose::random_words(text, &|_| false).chain(formats::passwords(text))
 }
 
@@ -78,7 +78,7 @@ impl Detector<'_> {
     }
 
     /// Searches only the selected properties, and skips the known strings, even those named like a credential.
-    pub fn mark_some(
+    pub(crate) fn mark_some(
         &self,
         members: &mut Map,
         object: Object,

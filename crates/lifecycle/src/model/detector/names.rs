@@ -81,7 +81,7 @@ fn has_ending(endings: &[&str], name: &str) -> bool {
 }
 
 /// Whether any part of a name suggests a credential. Hiding too much costs a message little.
-pub fn mentions_credential(name: &str) -> bool {
+pub(crate) fn mentions_credential(name: &str) -> bool {
     let name = name.to_ascii_lowercase().replace(['_', '-'], "");
     MENTIONS.split(' ').any(|word| name.contains(word))
 }

@@ -18,11 +18,11 @@ const PROTOCOLS: [(&str, &str); 4] = [("1", "icmp"), ("6", "tcp"), ("17", "udp")
 #[derive(Clone, PartialEq, Eq)]
 pub struct Key {
     /// The parts that AWS never supplies.
-    pub base: String,
+    pub(crate) base: String,
     /// The base with the `filled-in` part, if the entry has one.
-    pub filled: Option<String>,
+    pub(crate) filled: Option<String>,
     /// The base with the alias, if the entry has one.
-    pub alias: Option<String>,
+    pub(crate) alias: Option<String>,
 }
 
 impl Key {
@@ -61,7 +61,7 @@ impl SharedList {
     }
 
     /// Whether a path leads into the list, and selects a part of the key of the entry at `index`.
-    pub fn is_key_selected(&self, path: &PropertyPath, index: usize) -> bool {
+    pub(crate) fn is_key_selected(&self, path: &PropertyPath, index: usize) -> bool {
         let Some((list, [entry, inside @ ..])) = path.segments().split_at_checked(self.path.split('/').count()) else {
             return false;
         };
@@ -78,14 +78,14 @@ impl SharedList {
     }
 
     /// The keys of the entries that AWS creates itself.
-    pub fn default_keys(&self) -> Vec<Key> {
+    pub(crate) fn default_keys(&self) -> Vec<Key> {
         let entry =
             |members: &[(&str, &str)]| Value::object(members.iter().map(|(name, it)| (*name, Value::from(*it))));
         self.default.iter().map(|members| self.key(&entry(members))).collect()
     }
 
     /// Whether AWS may have created the entry itself. Any other string, such as a description, shows that it has not.
-    pub fn is_default(&self, entry: &Value) -> bool {
+    pub(crate) fn is_default(&self, entry: &Value) -> bool {
         let mut properties = entry.unsecret().as_object().into_iter().flatten();
         self.default_keys().contains(&self.key(entry))
             && properties.all(|(name, value)| {
@@ -93,7 +93,7 @@ impl SharedList {
             })
     }
 
-    pub fn has_secret_key(&self, entry: &Value) -> bool {
+    pub(crate) fn has_secret_key(&self, entry: &Value) -> bool {
         entry.is_secret() || self.key_paths().flat_map(|path| leaves(entry, path)).any(|(_, is_secret)| is_secret)
     }
 
@@ -200,7 +200,7 @@ fn masked_url(text: &str) -> Option<String> {
 }
 
 /// Cuts a URL down to its host. The rest often holds a token, which only the entry's own resource marks as secret.
-pub fn without_credentials(text: String) -> String {
+pub(crate) fn without_credentials(text: String) -> String {
     let Some((scheme, rest)) = text.split_once("://") else { return text };
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
     if authority == rest && !authority.contains('@') {

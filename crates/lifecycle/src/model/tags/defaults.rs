@@ -16,7 +16,7 @@ use crate::model::place::unsecret_mut;
 /// The program's tags have the wrong type. The messages match the Go provider's.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("expected tags to be {expected} but found {found}")]
-pub struct TagsError {
+pub(crate) struct TagsError {
     expected: &'static str,
     found: String,
 }
@@ -26,7 +26,7 @@ pub struct TagsError {
 /// # Errors
 ///
 /// The tags property has the wrong type.
-pub fn merge(resource: Resource, defaults: &DefaultTags, inputs: &mut Map) -> Result<(), TagsError> {
+pub(crate) fn merge(resource: Resource, defaults: &DefaultTags, inputs: &mut Map) -> Result<(), TagsError> {
     let Some(tags) = resource.tags().filter(|_| !defaults.is_empty()) else { return Ok(()) };
     let Some(property) = resource.properties().get(tags.property).filter(|property| property.input()) else {
         return Ok(());
@@ -47,7 +47,12 @@ pub fn merge(resource: Resource, defaults: &DefaultTags, inputs: &mut Map) -> Re
 /// Like [`merge`] for tags without a declared format, and returns whether that was possible.
 ///
 /// The program's tags show the format. If it has none, `empty` does, which is the collection that the schema allows.
-pub fn merge_untyped(property: Property, empty: Option<Value>, defaults: &DefaultTags, inputs: &mut Map) -> bool {
+pub(crate) fn merge_untyped(
+    property: Property,
+    empty: Option<Value>,
+    defaults: &DefaultTags,
+    inputs: &mut Map,
+) -> bool {
     let given = inputs.get(property.name()).filter(|tags| tags.as_array().is_none_or(|tags| !tags.is_empty()));
     let Some(mut tags) = given.cloned().or(empty) else { return false };
     let is_scalar = |value: &Value| !matches!(value.unsecret(), Value::Object(_) | Value::Array(_));

@@ -7,7 +7,7 @@ use value::{Map, PropertyPath, Segment, Value};
 use super::{TagRules, key};
 
 /// Returns a warning for each such tag. The tag is sent at creation and ignored afterwards.
-pub fn warnings(resource: Resource, rules: &TagRules, inputs: &Map) -> Vec<String> {
+pub(crate) fn warnings(resource: Resource, rules: &TagRules, inputs: &Map) -> Vec<String> {
     let Some(tags) = resource.tags() else { return Vec::new() };
     let root = PropertyPath::from(vec![Segment::Key(tags.property.to_owned())]);
     let warning = |step: Segment, tag: &str| {

@@ -17,14 +17,14 @@ use crate::model::place::{Object, present};
 use crate::model::resource_type::ResourceType;
 
 /// New inputs in which the default tags are those of the existing resource.
-pub struct Withheld {
-    pub news: Map,
+pub(crate) struct Withheld {
+    pub(crate) news: Map,
     /// The keys whose addition, change or removal is not applied, except those of ignored tags.
-    pub keys: BTreeSet<String>,
+    pub(crate) keys: BTreeSet<String>,
 }
 
 /// The keys of the default tags in `inputs`. `None` if none are configured, or the tags are updatable or unknown.
-pub fn default_keys(resource_type: ResourceType, inputs: &Map) -> Option<BTreeSet<String>> {
+pub(crate) fn default_keys(resource_type: ResourceType, inputs: &Map) -> Option<BTreeSet<String>> {
     let defaults = &resource_type.settings.default_tags;
     let property = property(resource_type).filter(|_| !defaults.is_empty())?;
     let tags = Tag::all(inputs.get(property))?;
@@ -35,7 +35,7 @@ pub fn default_keys(resource_type: ResourceType, inputs: &Map) -> Option<BTreeSe
 ///
 /// Without that record, a removed tag counts as the program's, so its removal is applied. A tag that now has a
 /// default's value counts as a default tag, so its change is withheld.
-pub fn withhold(
+pub(crate) fn withhold(
     resource_type: ResourceType,
     olds: &Map,
     created_with: Option<&BTreeSet<String>>,

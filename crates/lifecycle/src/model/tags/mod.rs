@@ -7,11 +7,11 @@ use value::Value;
 pub use rules::{TagRules, is_managed};
 
 pub mod defaults;
-pub mod ignored;
-pub mod immutable;
+pub(crate) mod ignored;
+pub(crate) mod immutable;
 mod names;
 mod rules;
-pub mod service;
+pub(crate) mod service;
 
 /// The tags of `defaultTags`. Values are strings and may be secret.
 pub type DefaultTags = BTreeMap<String, Value>;
@@ -23,7 +23,7 @@ pub fn key(tag: &Value) -> Option<&str> {
 }
 
 /// The keys of a list or map of tags.
-pub fn keys(tags: Option<&Value>) -> HashSet<&str> {
+pub(crate) fn keys(tags: Option<&Value>) -> HashSet<&str> {
     match tags.map(Value::unsecret) {
         Some(Value::Array(items)) => items.iter().filter_map(key).collect(),
         Some(Value::Object(members)) => members.keys().map(String::as_str).collect(),

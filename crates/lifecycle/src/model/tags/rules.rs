@@ -18,7 +18,7 @@ impl TagRules {
     }
 
     /// Whether a tag with this key is ignored.
-    pub fn hides(&self, key: &str) -> bool {
+    pub(crate) fn hides(&self, key: &str) -> bool {
         is_managed(key) || self.ignores(key)
     }
 
@@ -29,7 +29,7 @@ impl TagRules {
 
     /// Whether a tag list element is ignored. This includes the empty objects that the Go provider's refresh left in
     /// place of `aws:` tags.
-    pub fn hides_tag(&self, tag: &Value) -> bool {
+    pub(crate) fn hides_tag(&self, tag: &Value) -> bool {
         match key(tag) {
             Some(key) => self.hides(key),
             None => tag.unsecret().as_object().is_some_and(|members| members.values().all(Value::is_null)),
@@ -37,7 +37,7 @@ impl TagRules {
     }
 
     /// Whether a tag in a Cloud Control model is ignored.
-    pub fn hides_json(&self, tag: &serde_json::Value) -> bool {
+    pub(crate) fn hides_json(&self, tag: &serde_json::Value) -> bool {
         let key = names::KEYS.iter().find_map(|name| tag.get(*name)?.as_str());
         key.is_some_and(|key| self.hides(key))
     }

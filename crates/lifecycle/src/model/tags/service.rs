@@ -12,7 +12,7 @@ use crate::model::place::unsecret_mut;
 const KEYS: [&str; 4] = ["AmazonECSManaged", "AWSBatchServiceTag", "AWSNetworkFirewallManaged", "FMManaged"];
 
 /// Removes the service tags that `program` lacks from `inputs`, and the property if that empties it.
-pub fn remove_unless_set(resource: Resource, inputs: &mut Map, program: &Map) {
+pub(crate) fn remove_unless_set(resource: Resource, inputs: &mut Map, program: &Map) {
     let Some(name) = resource.tags().map(|tags| tags.property) else { return };
     let (present, set) = (keys(inputs.get(name)), keys(program.get(name)));
     let unset: Vec<&str> = KEYS.into_iter().filter(|key| present.contains(key) && !set.contains(key)).collect();

@@ -19,7 +19,7 @@ pub fn cost(cfn_type: &str) -> Option<String> {
 }
 
 /// [`cost`] as the end of a message that advises a replacement.
-pub fn cost_clause(cfn_type: &str) -> String {
+pub(crate) fn cost_clause(cfn_type: &str) -> String {
     cost(cfn_type).unwrap_or_default()
 }
 

@@ -7,11 +7,11 @@ use value::Urn;
 use crate::diagnostics::commands::{self, ProviderFlags, Pulumi};
 
 /// For an operation that changed nothing.
-pub const RETRY: &str = "run the command again";
+pub(crate) const RETRY: &str = "run the command again";
 /// For a journaled create.
-pub const RESUME: &str = "run the command again; the provider will resume the request";
+pub(crate) const RESUME: &str = "run the command again; the provider will resume the request";
 /// For a resource that may have changed. The engine may not have received the response that requests a refresh.
-pub const REFRESH_FIRST: &str = commands::REFRESH_FIRST;
+pub(crate) const REFRESH_FIRST: &str = commands::REFRESH_FIRST;
 
 /// Returns the next step for an interrupted RPC. `resumes` is whether the next run will resume a create.
 pub fn next_step(

@@ -244,7 +244,7 @@ pub fn unsettled_update(resource: Resource, plan: &Plan, urn: &Urn, error: &Clou
 
 /// Returns the required, write-only, create-only top-level properties. Neither the live model nor a patch contains
 /// them, so Cloud Control may reject every update.
-pub fn unpatchable_properties(resource: Resource) -> Vec<&'static str> {
+pub(crate) fn unpatchable_properties(resource: Resource) -> Vec<&'static str> {
     let object = Object::of(resource);
     let properties = resource.properties().iter().filter(|property| property.required()).filter(|property| {
         let place = object.place(*property);
@@ -254,7 +254,7 @@ pub fn unpatchable_properties(resource: Resource) -> Vec<&'static str> {
 }
 
 /// Explains why [`unpatchable_properties`] can prevent updates.
-pub fn cannot_be_patched(unpatchable: &[&str]) -> String {
+pub(crate) fn cannot_be_patched(unpatchable: &[&str]) -> String {
     format!(
         "the resource may need to be replaced, because AWS requires {} in every update.\n  \
          The provider cannot send such a value: AWS accepts it only at creation and never returns it.",

@@ -7,7 +7,7 @@ use crate::cloud::UpdateFailure;
 use crate::cloud::classify::ErrorClass;
 
 /// AWS's message, if the update has ended and the handler or the service rejected its values.
-pub fn message(failure: &UpdateFailure) -> Option<&str> {
+pub(crate) fn message(failure: &UpdateFailure) -> Option<&str> {
     let is_rejection = matches!(
         class(&failure.error)?,
         ErrorClass::InvalidRequest | ErrorClass::GeneralService | ErrorClass::Validation
@@ -16,12 +16,12 @@ pub fn message(failure: &UpdateFailure) -> Option<&str> {
 }
 
 /// Whether the message names a property, as in "Cannot specify RecoveryPeriodInDays when disabling recovery".
-pub fn names(message: &str, resource: Resource, property: &str) -> bool {
+pub(crate) fn names(message: &str, resource: Resource, property: &str) -> bool {
     !mentions::among(vec![property], message, resource.cfn_type()).is_empty()
 }
 
 /// The warnings before a second attempt, which lacks the `omitted` paths and keeps the objects at the `spared` pointers.
-pub fn retry_warnings(resource: Resource, omitted: &[String], spared: &[String]) -> Vec<String> {
+pub(crate) fn retry_warnings(resource: Resource, omitted: &[String], spared: &[String]) -> Vec<String> {
     let mut warnings = Vec::new();
     if !omitted.is_empty() {
         warnings.push(format!(

@@ -42,7 +42,7 @@ impl<'a> Before<'a> {
 impl LastWrite {
     /// The record after a successful update from `olds` to `news`, given the reads before and after it. `is_switch` is set
     /// for the first update of the Go provider's state.
-    pub fn updated(
+    pub(crate) fn updated(
         &self,
         resource_type: ResourceType,
         olds: &Map,
@@ -75,7 +75,7 @@ impl LastWrite {
     }
 
     /// The properties whose tentative form an update from `olds` to `news` confirms.
-    pub fn confirmed_by(&self, object: Object, olds: &Map, news: &Map, after: &Map) -> Vec<String> {
+    pub(crate) fn confirmed_by(&self, object: Object, olds: &Map, news: &Map, after: &Map) -> Vec<String> {
         let names = self.still_tentative(object, news, after).inputs.into_keys();
         names.filter(|name| olds.get(name) != news.get(name)).collect()
     }

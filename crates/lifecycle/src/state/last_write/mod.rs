@@ -27,7 +27,7 @@ use crate::model::resource_type::ResourceType;
 
 pub(super) use respelling::is_another_value;
 pub(super) use survivors::Removal;
-pub use survivors::{Survivors, Verdict};
+pub(crate) use survivors::{Survivors, Verdict};
 
 const INPUTS: &str = "inputs";
 const OUTPUTS: &str = "outputs";
@@ -35,7 +35,7 @@ const TENTATIVE: &str = "tentative";
 
 /// The top-level properties that AWS returns differently from how they were written.
 #[derive(Clone, Default)]
-pub struct LastWrite {
+pub(crate) struct LastWrite {
     confirmed: FormTable,
     tentative: FormTable,
 }
@@ -119,12 +119,12 @@ impl FormTable {
 
 impl LastWrite {
     /// The record for outputs that are trusted to contain no drift, as after a successful create.
-    pub fn capture(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
+    pub(crate) fn capture(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
         Self { confirmed: FormTable::capture(resource_type, inputs, outputs), tentative: FormTable::default() }
     }
 
     /// The record for outputs that may contain drift. They are trusted only for properties that cannot change.
-    pub fn implied(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
+    pub(crate) fn implied(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
         let object = Object::of(resource_type);
         // An input of another type than its output is damaged state, which a refresh must repair.
         let all = FormTable::capture(resource_type, inputs, outputs)
@@ -136,7 +136,7 @@ impl LastWrite {
     }
 
     /// Adds the forms of updatable properties in a read that may contain drift, as after a failed write or an import.
-    pub fn with_tentative(mut self, resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
+    pub(crate) fn with_tentative(mut self, resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
         for (name, forms) in Self::implied(resource_type, inputs, outputs).tentative.iter() {
             self.tentative.insert(name, forms);
         }
@@ -144,11 +144,11 @@ impl LastWrite {
     }
 
     /// Reads a stored record. A malformed one counts as empty, which hides nothing.
-    pub fn parse(stored: &Value) -> Self {
+    pub(crate) fn parse(stored: &Value) -> Self {
         Self { confirmed: FormTable::parse(Some(stored)), tentative: FormTable::parse(stored.get(TENTATIVE)) }
     }
 
-    pub fn serialize(self) -> Value {
+    pub(crate) fn serialize(self) -> Value {
         let mut stored = self.confirmed.serialize();
         if !self.tentative.inputs.is_empty() {
             stored.insert(TENTATIVE.to_owned(), self.tentative.serialize().into());
@@ -156,7 +156,7 @@ impl LastWrite {
         stored.into()
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.confirmed.inputs.is_empty() && self.tentative.inputs.is_empty()
     }
 
@@ -165,19 +165,19 @@ impl LastWrite {
     }
 
     /// The number of elements that a top-level list has in AWS beyond those that the program wrote.
-    pub fn extra_elements(&self, name: &str) -> usize {
+    pub(crate) fn extra_elements(&self, name: &str) -> usize {
         let length = |value: &Value| value.unsecret().as_array().map_or(0, <[_]>::len);
         self.confirmed_forms(name).map_or(0, |forms| length(forms.output).saturating_sub(length(forms.input)))
     }
 
     /// The confirmed and the tentative forms, by property.
-    pub fn into_forms(self) -> (Map, Map) {
+    pub(crate) fn into_forms(self) -> (Map, Map) {
         (self.confirmed.outputs, self.tentative.outputs)
     }
 
     /// Forgets differences that `live` no longer shows. They came from a read that lagged behind the write, and a later
     /// return to that value is drift. The knowledge that AWS reorders a list is preserved.
-    pub fn without_resolved(mut self, resource_type: ResourceType, live: &Map) -> Self {
+    pub(crate) fn without_resolved(mut self, resource_type: ResourceType, live: &Map) -> Self {
         let object = Object::of(resource_type);
         forget_resolved(&self.confirmed.inputs, &mut self.confirmed.outputs, live, Shape::Declared(object));
         Self {

@@ -19,7 +19,13 @@ use crate::model::{tags, writes};
 
 impl LastWrite {
     /// Adds the attributes of `live` whose keys are in neither `inputs`, the `earlier` read nor the record.
-    pub fn with_new_attributes(mut self, resource_type: ResourceType, inputs: &Map, earlier: &Map, live: &Map) -> Self {
+    pub(crate) fn with_new_attributes(
+        mut self,
+        resource_type: ResourceType,
+        inputs: &Map,
+        earlier: &Map,
+        live: &Map,
+    ) -> Self {
         for &name in writes::attribute_lists(resource_type.cfn_type()) {
             // An earlier read without the list does not show which keys are new.
             let [Some(input), Some(earlier), Some(live)] = [inputs, earlier, live].map(|side| side.get(name)) else {

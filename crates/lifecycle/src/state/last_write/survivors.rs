@@ -22,29 +22,29 @@ use crate::model::resource_type::ResourceType;
 use crate::model::{rejected_entries, writes};
 
 /// A successful update that may have removed entries.
-pub struct Removal<'a> {
-    pub resource_type: ResourceType,
-    pub olds: &'a Map,
-    pub news: &'a Map,
+pub(crate) struct Removal<'a> {
+    pub(crate) resource_type: ResourceType,
+    pub(crate) olds: &'a Map,
+    pub(crate) news: &'a Map,
     /// The read afterward, with its secret marks.
-    pub after: &'a Map,
+    pub(crate) after: &'a Map,
     /// The stored read, in the first update of the Go provider's state. `olds` may be a copy of it.
-    pub switched_read: Option<Cow<'a, Map>>,
+    pub(crate) switched_read: Option<Cow<'a, Map>>,
 }
 
 /// The survivors in one top-level property.
-pub struct Survivors {
-    pub property: String,
+pub(crate) struct Survivors {
+    pub(crate) property: String,
     /// Their keys, or else their positions. Those that only state that a feature is off are accepted without mention.
-    pub labels: Vec<String>,
-    pub verdict: Verdict,
+    pub(crate) labels: Vec<String>,
+    pub(crate) verdict: Verdict,
     /// AWS's form of the property with the accepted survivors, if there are any.
     form: Option<Value>,
 }
 
 /// What becomes of the survivors that have a label.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// They count as AWS's own.
     Accepted,
     /// They stay drift until the program lists them, because an attribute cannot be removed.
@@ -69,7 +69,7 @@ struct Search {
 
 impl LastWrite {
     /// Adds the accepted survivors to the record of that update.
-    pub fn with_survivors(mut self, removal: &Removal<'_>) -> Self {
+    pub(crate) fn with_survivors(mut self, removal: &Removal<'_>) -> Self {
         for Survivors { property, form, .. } in self.survivors(removal) {
             if let Some((input, output)) = removal.news.get(&property).zip(form.as_ref()) {
                 self.confirmed.insert(&property, Forms { input, output });
@@ -79,7 +79,7 @@ impl LastWrite {
     }
 
     /// Searches the changed properties in which AWS is known to have entries of its own.
-    pub fn survivors(&self, removal: &Removal<'_>) -> Vec<Survivors> {
+    pub(crate) fn survivors(&self, removal: &Removal<'_>) -> Vec<Survivors> {
         let Removal { resource_type, olds, news, after, .. } = *removal;
         let mut found = Vec::new();
         for (name, new) in news {
@@ -102,7 +102,7 @@ impl LastWrite {
     }
 
     /// Whether a write of this provider has shown that AWS adds entries to a property.
-    pub fn has_extended_form(&self, resource_type: ResourceType) -> bool {
+    pub(crate) fn has_extended_form(&self, resource_type: ResourceType) -> bool {
         self.confirmed.iter().any(|(name, _)| writes::is_extended(resource_type.cfn_type(), name))
     }
 }

@@ -17,7 +17,7 @@ use crate::state::secrets::secret_if;
 
 impl LastWrite {
     /// Returns `live` with the program's value at every path that still has its confirmed form.
-    pub fn translate<'a>(&self, resource_type: ResourceType, live: &'a Map) -> Cow<'a, Map> {
+    pub(crate) fn translate<'a>(&self, resource_type: ResourceType, live: &'a Map) -> Cow<'a, Map> {
         let object = Object::of(resource_type);
         let mut translated = Cow::Borrowed(live);
         for (name, current) in live {

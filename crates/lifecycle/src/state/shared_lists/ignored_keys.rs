@@ -13,7 +13,7 @@ use crate::state::stored::Write;
 
 impl Ownership {
     /// The lists to which sending the new inputs would add such an entry.
-    pub fn with_unreliable_keys(
+    pub(crate) fn with_unreliable_keys(
         &self,
         resource_type: ResourceType,
         write: Write<'_>,

@@ -21,7 +21,7 @@ use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, Key, SharedList};
 use pairing::{Digests, Pairing};
 
-pub use report::{Finding, Foreign, NewEntry, Reads};
+pub(crate) use report::{Finding, Foreign, NewEntry, Reads};
 
 /// The notes on each shared list of a resource, by path.
 #[derive(Clone, Default)]
@@ -55,16 +55,16 @@ struct Compared<'a> {
 }
 
 /// The treatment of a live list in a patch.
-pub struct Split {
+pub(crate) struct Split {
     /// The live entries that must stay as they are.
-    pub carried: BTreeSet<usize>,
+    pub(crate) carried: BTreeSet<usize>,
     /// The ids of listed entries that are among the carried ones, and so must not be sent again.
-    pub ambiguous: BTreeSet<String>,
+    pub(crate) ambiguous: BTreeSet<String>,
 }
 
 impl Ownership {
     /// Reads a stored record. A malformed part counts as absent.
-    pub fn parse(stored: &Value) -> Self {
+    pub(crate) fn parse(stored: &Value) -> Self {
         let notes = |stored: &Value| {
             let [held, resolved, suspects] = DIGESTS.map(|name| {
                 Digests(
@@ -83,7 +83,7 @@ impl Ownership {
     }
 
     /// A list is `true` if it is only verified. Digests are secret, because a short key can be guessed from one.
-    pub fn serialize(self) -> Option<Value> {
+    pub(crate) fn serialize(self) -> Option<Value> {
         let mut lists = Map::new();
         for (path, Notes { verified, ignored, held, resolved, suspects }) in self.0 {
             let digests = DIGESTS.into_iter().zip([held, resolved, suspects]).filter(|(_, set)| !set.0.is_empty());
@@ -104,24 +104,24 @@ impl Ownership {
     }
 
     /// Whether every entry of the list in the stored inputs is known to come from a program.
-    pub fn is_verified(&self, list: &SharedList) -> bool {
+    pub(crate) fn is_verified(&self, list: &SharedList) -> bool {
         self.0.get(list.path).is_some_and(|notes| notes.verified)
     }
 
     /// Whether a write of ours has left the entry, which is then the program's.
-    pub fn holds(&self, entry: &NewEntry) -> bool {
+    pub(crate) fn holds(&self, entry: &NewEntry) -> bool {
         self.0.get(entry.list.path).is_some_and(|notes| notes.held.contains(&entry.id))
     }
 
-    pub fn was_ignored(&self, list: &SharedList) -> bool {
+    pub(crate) fn was_ignored(&self, list: &SharedList) -> bool {
         self.0.get(list.path).is_some_and(|notes| notes.ignored)
     }
 
-    pub fn note_ignored(&mut self, list: &SharedList) {
+    pub(crate) fn note_ignored(&mut self, list: &SharedList) {
         self.notes(list).ignored = true;
     }
 
-    pub fn verify(&mut self, list: &SharedList) {
+    pub(crate) fn verify(&mut self, list: &SharedList) {
         self.notes(list).verified = true;
     }
 
@@ -142,7 +142,7 @@ impl Ownership {
     ///
     /// The parent may be read first or alone, so it cannot know which are. Only the row's `secret` properties are marked,
     /// and not in an import.
-    pub fn mark_foreign(&self, resource_type: ResourceType, inputs: &Map, live: &mut Map) {
+    pub(crate) fn mark_foreign(&self, resource_type: ResourceType, inputs: &Map, live: &mut Map) {
         for list in shared_lists::of(resource_type.cfn_type()).filter(|list| !list.secret.is_empty()) {
             if list.is_secret(live) || !has_unlisted_value(list, inputs, live) {
                 continue;
@@ -160,7 +160,7 @@ impl Ownership {
     }
 
     /// Adds the held entries that `live` has to refreshed inputs, so that a plan removes those that the program lacks.
-    pub fn add_held(&self, resource_type: ResourceType, inputs: &mut Map, live: &Map) {
+    pub(crate) fn add_held(&self, resource_type: ResourceType, inputs: &mut Map, live: &Map) {
         for list in shared_lists::of(resource_type.cfn_type()) {
             if let Some(notes) = self.0.get(list.path).filter(|notes| !notes.held.0.is_empty()) {
                 self.add_foreign(list, inputs, live, |key| notes.held.contains(key.id()));
@@ -193,7 +193,7 @@ impl Ownership {
     }
 
     /// Decides which entries a patch from `olds` to `news` carries along. Returns `None` if a side is not a list.
-    pub fn split(&self, list: &'static SharedList, olds: &Map, news: &Map, live: &Map) -> Option<Split> {
+    pub(crate) fn split(&self, list: &'static SharedList, olds: &Map, news: &Map, live: &Map) -> Option<Split> {
         self.split_compared(&self.compare(list, olds, live)?, Write { old: olds, new: news, live })
     }
 

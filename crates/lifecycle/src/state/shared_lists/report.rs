@@ -13,24 +13,24 @@ use crate::model::shared_lists::{self, Key, SharedList};
 use crate::state::stored::Write;
 
 /// Some entries of one list, described without secrets.
-pub struct Finding {
-    pub list: String,
-    pub entries: Vec<String>,
+pub(crate) struct Finding {
+    pub(crate) list: String,
+    pub(crate) entries: Vec<String>,
 }
 
 /// An entry that grants access, and that someone else has added. It has no `Debug`, because its id may be secret.
-pub struct NewEntry {
-    pub list: &'static SharedList,
+pub(crate) struct NewEntry {
+    pub(crate) list: &'static SharedList,
     /// The list's top-level property.
-    pub name: String,
+    pub(crate) name: String,
     /// The position in the live read.
-    pub index: usize,
-    pub id: String,
+    pub(crate) index: usize,
+    pub(crate) id: String,
 }
 
 /// A kind of foreign entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Foreign {
+pub(crate) enum Foreign {
     /// It appeared when a listed entry vanished.
     Suspect,
     /// The earlier read lacked it.
@@ -41,14 +41,20 @@ pub enum Foreign {
 
 /// Two consecutive reads of a resource.
 #[derive(Clone, Copy)]
-pub struct Reads<'a> {
-    pub earlier: &'a Map,
-    pub live: &'a Map,
+pub(crate) struct Reads<'a> {
+    pub(crate) earlier: &'a Map,
+    pub(crate) live: &'a Map,
 }
 
 impl Ownership {
     /// The foreign entries of one kind in the live read.
-    pub fn foreign(&self, resource_type: ResourceType, inputs: &Map, reads: Reads<'_>, kind: Foreign) -> Vec<Finding> {
+    pub(crate) fn foreign(
+        &self,
+        resource_type: ResourceType,
+        inputs: &Map,
+        reads: Reads<'_>,
+        kind: Foreign,
+    ) -> Vec<Finding> {
         let mut findings = Vec::new();
         let may_have_any = |list: &SharedList| kind != Foreign::Suspect || self.has_suspects(list);
         for compared in self.compare_if(resource_type, inputs, reads.live, may_have_any) {
@@ -66,7 +72,7 @@ impl Ownership {
     }
 
     /// The foreign entries that the earlier read lacked, in the lists that grant access and that the inputs set.
-    pub fn new_access(&self, resource_type: ResourceType, inputs: &Map, reads: Reads<'_>) -> Vec<NewEntry> {
+    pub(crate) fn new_access(&self, resource_type: ResourceType, inputs: &Map, reads: Reads<'_>) -> Vec<NewEntry> {
         let is_watched = |list: &SharedList| {
             list.grants_access() && list.is_set(inputs) && list.entries(reads.earlier) != list.entries(reads.live)
         };
@@ -90,7 +96,7 @@ impl Ownership {
     }
 
     /// The imported entries that the program omits and that stay.
-    pub fn omitted(&self, resource_type: ResourceType, imported: &Map, news: &Map) -> Vec<Finding> {
+    pub(crate) fn omitted(&self, resource_type: ResourceType, imported: &Map, news: &Map) -> Vec<Finding> {
         // The imported inputs serve as the read, so the omitted entries are the foreign ones.
         let claimed = self.listed(resource_type, news, imported);
 
@@ -107,13 +113,13 @@ impl Ownership {
     }
 
     /// The entries that an update removes although they may have come from a refresh and not from the program.
-    pub fn unverified(&self, resource_type: ResourceType, write: Write<'_>) -> Vec<Finding> {
+    pub(crate) fn unverified(&self, resource_type: ResourceType, write: Write<'_>) -> Vec<Finding> {
         let lists = shared_lists::of(resource_type.cfn_type()).filter(|list| !self.is_verified(list));
         lists.filter_map(|list| Finding::of(list, write.old, &self.removed(list, write))).collect()
     }
 
     /// The indexes of the old entries that an update removes from AWS.
-    pub fn removed(&self, list: &'static SharedList, write: Write<'_>) -> Vec<usize> {
+    pub(crate) fn removed(&self, list: &'static SharedList, write: Write<'_>) -> Vec<usize> {
         let [old, new] = [write.old, write.new].map(|inputs| self.compare(list, inputs, write.live));
         let Some((old, new)) = old.zip(new) else { return Vec::new() };
 
@@ -125,7 +131,7 @@ impl Ownership {
     }
 
     /// AWS's own entries that an update removes by first setting their list. A separate resource can look the same.
-    pub fn replaced_defaults(&self, resource_type: ResourceType, write: Write<'_>) -> Vec<Finding> {
+    pub(crate) fn replaced_defaults(&self, resource_type: ResourceType, write: Write<'_>) -> Vec<Finding> {
         let mut findings = Vec::new();
         let is_new = |list: &SharedList| is_first_set(list, write.old, write.new);
         for new in self.compare_if(resource_type, write.new, write.live, is_new) {
@@ -137,7 +143,7 @@ impl Ownership {
     }
 
     /// The entries that the program dropped but that may stay in AWS, because they match no single live entry.
-    pub fn unidentified(&self, resource_type: ResourceType, write: Write<'_>) -> Vec<Finding> {
+    pub(crate) fn unidentified(&self, resource_type: ResourceType, write: Write<'_>) -> Vec<Finding> {
         let mut findings = Vec::new();
         for old in self.compare_all(resource_type, write.old, write.live) {
             let Some(split) = self.split_compared(&old, write) else { continue };

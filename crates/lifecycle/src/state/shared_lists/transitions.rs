@@ -22,13 +22,13 @@ use crate::state::stored::Write;
 
 impl Ownership {
     /// The record after a create from `inputs`.
-    pub fn created(resource_type: ResourceType, inputs: &Map, live: &Map) -> Self {
+    pub(crate) fn created(resource_type: ResourceType, inputs: &Map, live: &Map) -> Self {
         Self::default().updated(resource_type, Write { old: &Map::new(), new: inputs, live: &Map::new() }, live)
     }
 
     /// The record after a create that may not have removed AWS's own entries. If an earlier run sent other inputs, every
     /// entry of the lists that it set is the program's.
-    pub fn create_failed(resource_type: ResourceType, inputs: &Map, live: &Map, had_other_inputs: bool) -> Self {
+    pub(crate) fn create_failed(resource_type: ResourceType, inputs: &Map, live: &Map, had_other_inputs: bool) -> Self {
         let mut record = Self::created(resource_type, inputs, live);
         for list in shared_lists::of(resource_type.cfn_type()).filter(|list| list.is_set(inputs)) {
             let mut held = list.keys(list.entries(live).filter(|_| had_other_inputs).unwrap_or_default());
@@ -39,7 +39,7 @@ impl Ownership {
     }
 
     /// The record after a successful update.
-    pub fn updated(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
+    pub(crate) fn updated(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
         let olds = self.compare_all(resource_type, write.old, write.live);
         let mut record = self.with_proven_matches(&olds, write.new, after);
         for list in shared_lists::of(resource_type.cfn_type()) {
@@ -60,7 +60,7 @@ impl Ownership {
     }
 
     /// The record after an update of which any part may be applied, now or later.
-    pub fn update_failed(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
+    pub(crate) fn update_failed(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
         let olds = self.compare_all(resource_type, write.old, write.live);
         let mut record = self.with_proven_matches(&olds, write.new, after);
         for sent in self.compare_all(resource_type, write.new, write.live) {
@@ -94,7 +94,7 @@ impl Ownership {
     /// For example, someone widens a rule from `10.0.0.0/8` to `0.0.0.0/0`. If a read falls between the removal and the
     /// addition, the wide rule is only a new entry, which is reported once. Conversely, a separate resource's rule that
     /// appears at the same time is noted too. Removing `suspects` from the output `__shared` dismisses that warning.
-    pub fn observed(&self, resource_type: ResourceType, inputs: &Map, earlier: &Map, live: &Map) -> Self {
+    pub(crate) fn observed(&self, resource_type: ResourceType, inputs: &Map, earlier: &Map, live: &Map) -> Self {
         let mut record = self.clone();
         let has_changed = |list: &SharedList| list.entries(earlier) != list.entries(live);
         for now in self.compare_if(resource_type, inputs, live, has_changed) {
@@ -112,7 +112,7 @@ impl Ownership {
     ///
     /// An entry that appears between the refresh and the update therefore stays until the next refresh. The entry of a
     /// separate resource is removed too, and again each time that Pulumi has created it anew.
-    pub fn refreshed(&self, resource_type: ResourceType, inputs: &mut Map, live: &Map) -> Self {
+    pub(crate) fn refreshed(&self, resource_type: ResourceType, inputs: &mut Map, live: &Map) -> Self {
         let mut record = self.clone();
         let is_exclusive = resource_type.has_exclusive_lists();
         for list in shared_lists::of(resource_type.cfn_type()) {
@@ -127,7 +127,7 @@ impl Ownership {
     }
 
     /// Notes that a program has chosen among the imported entries, and returns whether it omits any.
-    pub fn claim(&mut self, resource_type: ResourceType, imported: &Map, news: &Map) -> bool {
+    pub(crate) fn claim(&mut self, resource_type: ResourceType, imported: &Map, news: &Map) -> bool {
         let compared = self.compare_all(resource_type, news, imported);
         let narrowed: Vec<_> =
             compared.iter().filter(|it| !it.pairing.foreign().is_empty()).map(|it| it.list).collect();
@@ -136,14 +136,14 @@ impl Ownership {
     }
 
     /// Notes that the inputs come from a program, because their engine has no refresh.
-    pub fn verify_all(&mut self, resource_type: ResourceType) {
+    pub(crate) fn verify_all(&mut self, resource_type: ResourceType) {
         shared_lists::of(resource_type.cfn_type()).for_each(|list| self.notes(list).verified = true);
     }
 }
 
 impl Write<'_> {
     /// Whether the update adds an entry to a shared list, which a later read could not tell from a foreign one.
-    pub fn adds_shared_entries(self, resource_type: ResourceType) -> bool {
+    pub(crate) fn adds_shared_entries(self, resource_type: ResourceType) -> bool {
         let record = Ownership::default();
         record.compare_all(resource_type, self.new, self.live).iter().any(|new| new.pairing.partners.contains(&None))
     }

@@ -23,19 +23,19 @@ use crate::state::immutable;
 
 /// The top-level inputs with a difference that is not planned.
 #[derive(Default)]
-pub struct Ambiguous {
-    pub immutable: BTreeSet<String>,
-    pub updatable: BTreeSet<String>,
+pub(crate) struct Ambiguous {
+    pub(crate) immutable: BTreeSet<String>,
+    pub(crate) updatable: BTreeSet<String>,
     /// A value has become secret, which only an update can store.
-    pub has_new_secret: bool,
+    pub(crate) has_new_secret: bool,
 }
 
 /// The earlier inputs, as the engine has sent them.
 #[derive(Clone, Copy)]
-pub struct Earlier<'a> {
+pub(crate) struct Earlier<'a> {
     /// Unlike the parsed state, it lacks the edits that only the engine has recorded.
-    pub checkpoint: Option<&'a Map>,
-    pub engine: Option<&'a Map>,
+    pub(crate) checkpoint: Option<&'a Map>,
+    pub(crate) engine: Option<&'a Map>,
 }
 
 /// The values at one path.
@@ -59,7 +59,7 @@ struct Search<'a> {
 
 impl StoredState {
     /// Gives the inputs the program's value wherever a difference is ambiguous.
-    pub fn take_ambiguous(&mut self, news: &Map, earlier: Earlier<'_>) -> Ambiguous {
+    pub(crate) fn take_ambiguous(&mut self, news: &Map, earlier: Earlier<'_>) -> Ambiguous {
         let object = self.object();
         let Some(inputs) = &mut self.inputs else { return Ambiguous::default() };
         let has_transforms = self.resource_type.property_transforms().next().is_some();
@@ -94,7 +94,7 @@ impl StoredState {
 
     /// Notes the last read as a tentative form of each edited input that it resembles. If the update then leaves the read
     /// as it is, the form is confirmed, with a warning. Otherwise every refresh would plan that update again.
-    pub fn with_possible_forms(mut self, news: &Map) -> Self {
+    pub(crate) fn with_possible_forms(mut self, news: &Map) -> Self {
         let (object, comparison) = (self.object(), Comparison::live(Hidden::Assumed).tolerating(Tolerance::GUESSES));
         let resembles_read = |(name, new): &(&String, &Value)| {
             self.inputs.as_ref().and_then(|inputs| inputs.get(*name)) != Some(new)

@@ -12,16 +12,16 @@ use crate::state::{formats, immutable, masks};
 
 /// The program's values that were added to the stored inputs.
 #[derive(Default)]
-pub struct TakenOver {
+pub(crate) struct TakenOver {
     /// The names of those that no read can confirm.
-    pub write_only: Vec<String>,
-    pub has_any: bool,
+    pub(crate) write_only: Vec<String>,
+    pub(crate) has_any: bool,
 }
 
 impl StoredState {
     /// Takes over the program's spelling of a document that was recorded as JSON and, after an import, the write-only
     /// values that must not be sent. For example, sending a database's password would undo its rotation.
-    pub fn assuming(mut self, news: &Map) -> (Self, TakenOver) {
+    pub(crate) fn assuming(mut self, news: &Map) -> (Self, TakenOver) {
         let resource = self.resource_type.resource;
         let follows_aws = self.follow_aws(news);
         let Some(inputs) = &mut self.inputs else { return (self, TakenOver::default()) };

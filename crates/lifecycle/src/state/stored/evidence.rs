@@ -16,27 +16,27 @@ use crate::state::unlisted::{self, Unlisted, Versions};
 use crate::state::{expected, formats, immutable, masks, secrets, unapplied_writes};
 
 /// The reads so far, with respect to the stored inputs.
-pub struct Evidence {
+pub(crate) struct Evidence {
     /// The values that a read has returned, or should have returned.
-    pub returned: Map,
+    pub(crate) returned: Map,
     /// AWS's confirmed form of the inputs, where it differs.
-    pub form: Map,
+    pub(crate) form: Map,
     /// The forms that may contain drift.
-    pub tentative_form: Map,
+    pub(crate) tentative_form: Map,
     /// The paths of the values that AWS did not apply in one of our writes, and that have not moved since.
     unapplied: Vec<PropertyPath>,
 }
 
 impl Evidence {
     /// Whether AWS did not apply the value at `path`, or one around it.
-    pub fn was_unapplied(&self, path: &PropertyPath) -> bool {
+    pub(crate) fn was_unapplied(&self, path: &PropertyPath) -> bool {
         self.unapplied.iter().any(|unapplied| unapplied.contains(path))
     }
 }
 
 impl StoredState {
     /// `live` and the result lack the foreign entries of shared lists.
-    pub fn evidence(&self, live: &Map) -> Evidence {
+    pub(crate) fn evidence(&self, live: &Map) -> Evidence {
         let (form, tentative_form) = self.last_write(live).into_forms();
         let unapplied = unapplied_writes::parsed(&self.still_unapplied(&[live]));
         let returned = self.listed(self.inputs.as_ref().unwrap_or(&Map::new()), &self.returned(live)).into_owned();
@@ -54,17 +54,17 @@ impl StoredState {
     }
 
     /// Whether a failed or unfinished write of ours may have changed a top-level property since the stored read.
-    pub fn may_still_change(&self, name: &str) -> bool {
+    pub(crate) fn may_still_change(&self, name: &str) -> bool {
         self.creation() != Creation::Complete || self.pending.sent.as_ref().is_some_and(|sent| sent.has(name))
     }
 
     /// Whether the record of a failed update has the keys that it changed in this top-level input.
-    pub fn knows_sent_keys(&self, name: &str) -> bool {
+    pub(crate) fn knows_sent_keys(&self, name: &str) -> bool {
         self.creation() == Creation::Complete && self.pending.sent.as_ref().is_some_and(|sent| sent.has_parts(name))
     }
 
     /// The entries of `live` that an update from `olds` to `news` has in neither.
-    pub fn unlisted(&self, olds: &Map, news: &Map, live: &Map) -> Vec<Unlisted> {
+    pub(crate) fn unlisted(&self, olds: &Map, news: &Map, live: &Map) -> Vec<Unlisted> {
         if !live.iter().any(|(name, live)| unlisted::may_have_any([olds.get(name), news.get(name)], live)) {
             return Vec::new();
         }
@@ -82,7 +82,7 @@ impl StoredState {
 
     /// The inputs that `live` shows to be applied: what a refresh would store, but after a failed update only at the
     /// paths that it changed. Any other difference is drift, which takes a refresh to show.
-    pub fn applied(&self, live: &Map) -> Map {
+    pub(crate) fn applied(&self, live: &Map) -> Map {
         let mut drifted = self.drifted(live);
         let Some(inputs) = &self.inputs else { return drifted };
         immutable::keep(inputs, &mut drifted, self.resource_type);
@@ -93,13 +93,13 @@ impl StoredState {
     }
 
     /// The inputs with all the drift in `live`, also that of immutable values.
-    pub fn drifted(&self, live: &Map) -> Map {
+    pub(crate) fn drifted(&self, live: &Map) -> Map {
         let live = self.marked(live.clone());
         self.compare(&self.last_write(&live), &live).inputs
     }
 
     /// `applied` with the drift in `live` that cannot be AWS's own answer to a write.
-    pub fn with_certain_drift<'m>(&self, applied: &'m Map, live: &Map) -> Cow<'m, Map> {
+    pub(crate) fn with_certain_drift<'m>(&self, applied: &'m Map, live: &Map) -> Cow<'m, Map> {
         let is_repeated = applied.iter().all(|(name, input)| live.get(name) == Some(input));
         let has_unknown_failure = self.pending.sent == Some(Outline::default());
         if is_repeated || has_unknown_failure || self.creation() != Creation::Complete {
@@ -119,12 +119,12 @@ impl StoredState {
     }
 
     /// Whether someone is known to have set a value in this top-level property.
-    pub fn has_foreign_value(&self, name: &str) -> bool {
+    pub(crate) fn has_foreign_value(&self, name: &str) -> bool {
         matches!(self.unwritten.part(name), Origins::Parts(_))
     }
 
     /// AWS's form of the inputs. `live` matters only while the create is not complete.
-    pub fn last_write(&self, live: &Map) -> LastWrite {
+    pub(crate) fn last_write(&self, live: &Map) -> LastWrite {
         let Some(inputs) = &self.inputs else { return LastWrite::default() };
         let recorded = self.last_write.clone();
         if self.creation() == Creation::Complete {
@@ -156,12 +156,12 @@ impl StoredState {
     }
 
     /// Returns a read without the entries of shared lists that `inputs` lacks.
-    pub fn listed<'m>(&self, inputs: &Map, read: &'m Map) -> Cow<'m, Map> {
+    pub(crate) fn listed<'m>(&self, inputs: &Map, read: &'m Map) -> Cow<'m, Map> {
         self.ownership.listed(self.resource_type, inputs, read)
     }
 
     /// The ownership of shared lists after a new read. After a failed write, a missing entry may be that write's effect.
-    pub fn observed(&self, live: &Map) -> Ownership {
+    pub(crate) fn observed(&self, live: &Map) -> Ownership {
         match self.inputs.as_ref().filter(|_| !self.has_pending_write()) {
             Some(inputs) => self.ownership.observed(self.resource_type, inputs, &self.outputs, live),
             None => self.ownership.clone(),
@@ -186,7 +186,7 @@ impl StoredState {
     }
 
     /// [`Self::returned`], without the inputs that are expected only because a create may have failed to apply them.
-    pub fn known_to_be_returned(&self) -> Map {
+    pub(crate) fn known_to_be_returned(&self) -> Map {
         if self.creation() != Creation::Complete || self.pending.sent == Some(Outline::default()) {
             return self.outputs.clone();
         }

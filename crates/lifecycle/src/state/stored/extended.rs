@@ -11,7 +11,7 @@ use crate::state::origins::Origins;
 impl StoredState {
     /// Records the attributes that AWS has introduced since the stored read, before `live` replaces that read. Returns
     /// `None` if the type has no attributes, or if a new key may be the effect of an unfinished write.
-    pub fn with_new_attributes(&self, live: &Map) -> Option<Self> {
+    pub(crate) fn with_new_attributes(&self, live: &Map) -> Option<Self> {
         let lists = writes::attribute_lists(self.resource_type.cfn_type());
         let is_sent = |name: &&str| self.pending.sent.as_ref().is_some_and(|sent| sent.has(name));
         if lists.is_empty() || self.creation() != Creation::Complete || lists.iter().any(is_sent) {
@@ -23,7 +23,7 @@ impl StoredState {
     }
 
     /// The entries that `write` removed from this state, and that the `updated` one still has.
-    pub fn survivors(&self, write: Write<'_>, updated: &Self) -> Vec<Survivors> {
+    pub(crate) fn survivors(&self, write: Write<'_>, updated: &Self) -> Vec<Survivors> {
         LastWrite::default().survivors(&self.removal(write, &updated.outputs))
     }
 
@@ -35,7 +35,7 @@ impl StoredState {
     }
 
     /// Whether the state has no trace of a create, an import or a successful update by this provider.
-    pub fn is_from_go_provider(&self) -> bool {
+    pub(crate) fn is_from_go_provider(&self) -> bool {
         let has_form = || self.last_write.as_ref().is_some_and(|record| record.has_extended_form(self.resource_type));
         !self.is_written
             && matches!(self.origin, Origin::Program | Origin::Engine)

@@ -49,12 +49,12 @@ impl AssumedPaths {
     }
 
     /// Reads a stored list. A malformed path counts as absent, which hides nothing.
-    pub fn parse(stored: &Value) -> Self {
+    pub(crate) fn parse(stored: &Value) -> Self {
         let paths = stored.unsecret().as_array().unwrap_or_default().iter().filter_map(Value::as_str);
         Self(paths.filter_map(|path| PropertyPath::parse(path).ok()).collect())
     }
 
-    pub fn serialize(&self) -> Value {
+    pub(crate) fn serialize(&self) -> Value {
         self.0.iter().map(|path| Value::from(path.to_string())).collect()
     }
 

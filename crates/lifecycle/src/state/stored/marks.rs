@@ -10,7 +10,7 @@ use crate::state::{credentials, masks, secrets};
 
 impl StoredState {
     /// Fills in the masked values of a read, and marks its secrets.
-    pub fn marked(&self, mut live: Map) -> Map {
+    pub(crate) fn marked(&self, mut live: Map) -> Map {
         if let Some(inputs) = &self.inputs {
             masks::fill(inputs, &mut live, self.object());
             self.ownership.mark_foreign(self.resource_type, inputs, &mut live);
@@ -21,7 +21,7 @@ impl StoredState {
     }
 
     /// Gives a read the marks of the stored one and of a failed update, and marks its credentials.
-    pub fn with_secret_marks(&self, mut live: Map) -> Map {
+    pub(crate) fn with_secret_marks(&self, mut live: Map) -> Map {
         match self.inputs.as_ref().filter(|_| self.outputs.values().any(Value::contains_secret)) {
             // The removal of a foreign entry with a secret would hide its whole list for good.
             Some(inputs) => secrets::mark(&self.listed(inputs, &self.outputs), &mut live, self.object()),

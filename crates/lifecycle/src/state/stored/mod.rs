@@ -21,7 +21,7 @@ mod suppressed_edits;
 #[cfg(test)]
 mod tests;
 mod transitions;
-pub mod unaccepted;
+pub(crate) mod unaccepted;
 mod unsent;
 
 use std::collections::BTreeSet;
@@ -41,10 +41,10 @@ use crate::state_keys::{
     PENDING, SHARED, UNCLAIMED, UNSENT, WRITTEN,
 };
 
-pub use ambiguous::{Ambiguous, Earlier};
-pub use assumed::TakenOver;
-pub use evidence::Evidence;
-pub use transitions::Write;
+pub(crate) use ambiguous::{Ambiguous, Earlier};
+pub(crate) use assumed::TakenOver;
+pub(crate) use evidence::Evidence;
+pub(crate) use transitions::Write;
 
 /// The fields of [`PENDING`].
 const CREATE: &str = "create";
@@ -296,7 +296,7 @@ impl StoredState {
     }
 
     /// Adopts secret marks that the engine has but an older checkpoint lacks.
-    pub fn mark_secrets(&mut self, engine_inputs: &Map) {
+    pub(crate) fn mark_secrets(&mut self, engine_inputs: &Map) {
         let object = self.object();
         if let Some(inputs) = &mut self.inputs {
             secrets::mark(&checkpoint::canonical_inputs(engine_inputs, object), inputs, object);
@@ -308,28 +308,28 @@ impl StoredState {
         &self.outputs
     }
 
-    pub fn inputs(&self) -> Option<&Map> {
+    pub(crate) fn inputs(&self) -> Option<&Map> {
         self.inputs.as_ref()
     }
 
     /// The origins of the values in a new read that `inputs` lacks.
-    pub fn origins(&self, live: &Map, inputs: &Map) -> Origins {
+    pub(crate) fn origins(&self, live: &Map, inputs: &Map) -> Origins {
         match &self.unwritten {
             Origins::Foreign => Origins::Foreign,
             known => known.follow(self.object(), (&self.outputs, live), inputs, Cause::Unknown),
         }
     }
 
-    pub fn default_tags(&self) -> Option<&BTreeSet<String>> {
+    pub(crate) fn default_tags(&self) -> Option<&BTreeSet<String>> {
         self.default_tags.as_ref()
     }
 
-    pub fn ownership(&self) -> &Ownership {
+    pub(crate) fn ownership(&self) -> &Ownership {
         &self.ownership
     }
 
     /// The foreign entries of one kind in the shared lists. `earlier` is the read before the outputs.
-    pub fn foreign_entries(&self, earlier: &Map, kind: Foreign) -> Vec<Finding> {
+    pub(crate) fn foreign_entries(&self, earlier: &Map, kind: Foreign) -> Vec<Finding> {
         let none = Map::new();
         self.ownership.foreign(
             self.resource_type,
@@ -340,23 +340,23 @@ impl StoredState {
     }
 
     /// A copy of the outputs, if the type has a shared list.
-    pub fn shared_outputs(&self) -> Map {
+    pub(crate) fn shared_outputs(&self) -> Map {
         shared_lists::of(self.resource_type.cfn_type()).next().map(|_| self.outputs.clone()).unwrap_or_default()
     }
 
     /// Whether a refresh by the Go provider or an earlier release may have changed an immutable input.
-    pub fn may_hold_immutable_drift(&self) -> bool {
+    pub(crate) fn may_hold_immutable_drift(&self) -> bool {
         !self.is_written && self.origin != Origin::Import
     }
 
     /// The entries of shared lists that an import recorded and that the first program omits.
-    pub fn omitted_entries(&self, news: &Map) -> Vec<Finding> {
+    pub(crate) fn omitted_entries(&self, news: &Map) -> Vec<Finding> {
         let imported = self.inputs.as_ref().filter(|_| self.origin == Origin::Import);
         imported.map(|imported| self.ownership.omitted(self.resource_type, imported, news)).unwrap_or_default()
     }
 
     /// Whether a write-only value may be set in AWS although the inputs lack it.
-    pub fn is_imported(&self) -> bool {
+    pub(crate) fn is_imported(&self) -> bool {
         self.origin != Origin::Program
     }
 
@@ -365,45 +365,45 @@ impl StoredState {
     }
 
     /// Whether the identifier itself does not prove that this stack created the resource.
-    pub fn is_identifier_chosen(&self) -> bool {
+    pub(crate) fn is_identifier_chosen(&self) -> bool {
         self.created_at.is_some() && !self.pending.is_generated
     }
 
-    pub fn open_request(&self) -> Option<&str> {
+    pub(crate) fn open_request(&self) -> Option<&str> {
         self.pending.request.as_deref()
     }
 
     /// Whether a write of ours may have taken effect after the stored read.
-    pub fn has_unread_write(&self) -> bool {
+    pub(crate) fn has_unread_write(&self) -> bool {
         self.creation() != Creation::Complete || self.pending.request.is_some() || self.pending.is_running
     }
 
     /// Whether no refresh has changed an immutable input, and no import has supplied one.
-    pub fn has_written_inputs(&self) -> bool {
+    pub(crate) fn has_written_inputs(&self) -> bool {
         self.is_written && !self.is_imported()
     }
 
     /// Whether the stored inputs may be unapplied, so that only an update that compares them all settles the resource.
-    pub fn is_unsettled(&self) -> bool {
+    pub(crate) fn is_unsettled(&self) -> bool {
         self.unsent.is_some() || self.has_pending_write()
     }
 
     /// Whether AWS reported the create as successful, but neither the read after it nor a refresh found the resource.
-    pub fn is_missing(&self) -> bool {
+    pub(crate) fn is_missing(&self) -> bool {
         self.pending.is_missing
     }
 
     /// Whether the handler has failed the create of a type that stays broken afterward.
-    pub fn is_irreparable(&self) -> bool {
+    pub(crate) fn is_irreparable(&self) -> bool {
         self.pending.is_irreparable
     }
 
     /// Whether the next update must send the write-only values even if nothing else differs.
-    pub fn has_unsent_values(&self) -> bool {
+    pub(crate) fn has_unsent_values(&self) -> bool {
         self.unsent.is_some() || matches!(self.creation(), Creation::Open | Creation::Failed)
     }
 
-    pub fn object(&self) -> Object {
+    pub(crate) fn object(&self) -> Object {
         Object::of(self.resource_type)
     }
 }

@@ -23,7 +23,7 @@ impl StoredState {
     }
 
     /// The paths at which both the new inputs and the patched model still have such a change.
-    pub fn changed_beside_secret(&self, news: &Map, patched: &Map) -> Vec<PropertyPath> {
+    pub(crate) fn changed_beside_secret(&self, news: &Map, patched: &Map) -> Vec<PropertyPath> {
         let mut paths = Vec::new();
         for (name, original) in &self.originals {
             let sent = self.changed_paths(name, original, patched);
@@ -33,12 +33,12 @@ impl StoredState {
     }
 
     /// Whether the program has taken such an input over again, which only an update can record.
-    pub fn has_unignored_original(&self, ignore_changes: &IgnoreChanges) -> bool {
+    pub(crate) fn has_unignored_original(&self, ignore_changes: &IgnoreChanges) -> bool {
         self.originals.keys().any(|name| !ignore_changes.overlaps_property(name))
     }
 
     /// Carries the originals of the inputs that are still ignored through an update.
-    pub fn with_ignored_originals(mut self, earlier: &Self, ignore_changes: &IgnoreChanges) -> Self {
+    pub(crate) fn with_ignored_originals(mut self, earlier: &Self, ignore_changes: &IgnoreChanges) -> Self {
         self.originals.clone_from(&earlier.originals);
         self.originals.retain(|name, _| ignore_changes.overlaps_property(name));
         self

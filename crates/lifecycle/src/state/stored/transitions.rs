@@ -29,11 +29,11 @@ use crate::state::{
 
 /// An update from the inputs that were applied before it to the program's.
 #[derive(Clone, Copy)]
-pub struct Write<'a> {
-    pub old: &'a Map,
-    pub new: &'a Map,
+pub(crate) struct Write<'a> {
+    pub(crate) old: &'a Map,
+    pub(crate) new: &'a Map,
     /// The read before the update.
-    pub live: &'a Map,
+    pub(crate) live: &'a Map,
 }
 
 impl StoredState {
@@ -62,21 +62,21 @@ impl StoredState {
     }
 
     /// A create succeeded, and `live` was read directly afterward.
-    pub fn created(resource_type: ResourceType, inputs: &Map, live: Map) -> Self {
+    pub(crate) fn created(resource_type: ResourceType, inputs: &Map, live: Map) -> Self {
         let state = Self::new(resource_type, inputs.clone(), live);
         let last_write = Some(LastWrite::capture(resource_type, inputs, &state.outputs));
         Self { last_write, unwritten: Origins::Filled, ..state }
     }
 
     /// An earlier run's create succeeded. Its read may be hours late, so every difference may be drift.
-    pub fn resumed(resource_type: ResourceType, inputs: &Map, live: Map) -> Self {
+    pub(crate) fn resumed(resource_type: ResourceType, inputs: &Map, live: Map) -> Self {
         let state = Self::new(resource_type, inputs.clone(), live);
         let expected = expected::after_create(inputs, &state.outputs, state.object());
         Self { last_write: None, expected, ..state }
     }
 
     /// A create owns a resource but did not complete. Without a read, the inputs stand in for the outputs.
-    pub fn create_failed(
+    pub(crate) fn create_failed(
         resource_type: ResourceType,
         inputs: &Map,
         live: Option<Map>,
@@ -93,7 +93,7 @@ impl StoredState {
     }
 
     /// An earlier run created the resource from other inputs, of which only the outline is known.
-    pub fn created_from(resource_type: ResourceType, sent: &Outline, news: &Map, mut live: Map) -> Self {
+    pub(crate) fn created_from(resource_type: ResourceType, sent: &Outline, news: &Map, mut live: Map) -> Self {
         let mut inputs = sent.select(news);
         sent.mark(&mut live);
         echoes::mark_sent(resource_type.cfn_type(), sent, &mut live);
@@ -112,13 +112,13 @@ impl StoredState {
     }
 
     /// Keeps the outline of an earlier run's create for the first read, which then claims the values that AWS shows.
-    pub fn with_earlier_inputs(mut self, sent: Option<Outline>) -> Self {
+    pub(crate) fn with_earlier_inputs(mut self, sent: Option<Outline>) -> Self {
         self.pending.sent = sent;
         self
     }
 
     /// Records a create request that may still be running.
-    pub fn with_open_create(self, request: Option<String>) -> Self {
+    pub(crate) fn with_open_create(self, request: Option<String>) -> Self {
         match request {
             Some(_) => Self { pending: Pending { creation: Creation::Open, request, ..Pending::default() }, ..self },
             None => self,
@@ -126,19 +126,19 @@ impl StoredState {
     }
 
     /// Records when a create ran that may have overwritten a resource.
-    pub fn with_creation_time(self, created_at: Option<f64>) -> Self {
+    pub(crate) fn with_creation_time(self, created_at: Option<f64>) -> Self {
         Self { created_at, ..self }
     }
 
     /// Records that the identifier of an open create is generated, although it has a creation time because it was resumed.
     /// The spelling cannot show that later: a program may choose a name that looks generated.
-    pub fn with_generated_identifier(mut self, is_generated: bool) -> Self {
+    pub(crate) fn with_generated_identifier(mut self, is_generated: bool) -> Self {
         self.pending.is_generated = is_generated && self.created_at.is_some() && self.creation() == Creation::Open;
         self
     }
 
     /// Records the inputs that the read after a write shows to be unapplied.
-    pub fn with_unapplied(mut self, paths: &[String]) -> Self {
+    pub(crate) fn with_unapplied(mut self, paths: &[String]) -> Self {
         self.unapplied.retain(|path| !paths.contains(path));
         self.unapplied.extend_from_slice(paths);
         self
@@ -165,7 +165,7 @@ impl StoredState {
     }
 
     /// Drops the entries that an import did not return, unless `program` lists them. Their absence is not a removal.
-    pub fn without_rejected_entries(mut self, program: &Map) -> Self {
+    pub(crate) fn without_rejected_entries(mut self, program: &Map) -> Self {
         if self.origin == Origin::Import && self.inputs.is_some() {
             self.inputs = Some(self.engine_inputs(program));
         }
@@ -184,7 +184,7 @@ impl StoredState {
 
     /// Narrows imported inputs to those that the program takes over. Returns no [`Adoption`] if there is no unclaimed
     /// import, or if the entries that the program omits count as removals.
-    pub fn claimed_by(mut self, news: &Map) -> (Self, Option<Adoption>) {
+    pub(crate) fn claimed_by(mut self, news: &Map) -> (Self, Option<Adoption>) {
         let Some(imported) = self.inputs.as_ref().filter(|_| self.origin == Origin::Import) else {
             return (self, None);
         };
@@ -208,7 +208,7 @@ impl StoredState {
     }
 
     /// The open request has ended, or AWS no longer reports it.
-    pub fn request_ended(mut self, succeeded: bool) -> Self {
+    pub(crate) fn request_ended(mut self, succeeded: bool) -> Self {
         self.pending.request = None;
         if self.pending.creation == Creation::Open {
             self.pending.creation = if succeeded { Creation::Unread } else { Creation::Failed };
@@ -217,14 +217,14 @@ impl StoredState {
     }
 
     /// The handler has reported the failure, so the create was not merely canceled or abandoned.
-    pub fn handler_failed(mut self) -> Self {
+    pub(crate) fn handler_failed(mut self) -> Self {
         self.pending.is_irreparable =
             self.creation() == Creation::Failed && writes::is_irreparable(self.resource_type.cfn_type());
         self
     }
 
     /// A refresh did not find a resource whose create is [`Creation::Unread`].
-    pub fn not_found(mut self) -> Self {
+    pub(crate) fn not_found(mut self) -> Self {
         self.pending.is_missing = true;
         self
     }
@@ -238,7 +238,7 @@ impl StoredState {
     }
 
     /// Derives a missing record of AWS's form once, instead of at each use.
-    pub fn with_last_write(mut self) -> Self {
+    pub(crate) fn with_last_write(mut self) -> Self {
         if self.last_write.is_none() && self.creation() == Creation::Complete {
             self.last_write = Some(self.last_write(&self.outputs));
         }
@@ -291,7 +291,7 @@ impl StoredState {
     }
 
     /// An update succeeded, or had nothing to send, and `after` was read afterward.
-    pub fn updated(&self, write: Write<'_>, mut after: Map) -> Self {
+    pub(crate) fn updated(&self, write: Write<'_>, mut after: Map) -> Self {
         let Write { old, new, .. } = write;
         let live = &*masks::filled(old, write.live, self.object());
         let write = Write { live, ..write };
@@ -354,7 +354,7 @@ impl StoredState {
     }
 
     /// Records the engine's inputs after an update that sent live values at ignored paths.
-    pub fn with_inputs(mut self, inputs: &Map) -> Self {
+    pub(crate) fn with_inputs(mut self, inputs: &Map) -> Self {
         let live = self.outputs.clone();
         if let Some(sent) = &self.inputs {
             let dropped = expected::with_dropped(inputs, sent, self.returned(&live), self.object());
@@ -364,7 +364,7 @@ impl StoredState {
     }
 
     /// An update failed or was interrupted, and any part of it may be applied. `request` is its token if it may still run.
-    pub fn update_failed(&self, write: Write<'_>, mut after: Map, request: Option<String>) -> Self {
+    pub(crate) fn update_failed(&self, write: Write<'_>, mut after: Map, request: Option<String>) -> Self {
         let Write { old, new, .. } = write;
         let object = self.object();
         let unsent = match &self.unsent {
@@ -412,13 +412,13 @@ impl StoredState {
     }
 
     /// Records whether the stored read may precede the end of the failed update.
-    pub fn with_unknown_end(mut self, is_unknown: bool) -> Self {
+    pub(crate) fn with_unknown_end(mut self, is_unknown: bool) -> Self {
         self.pending.is_running = is_unknown && self.pending.request.is_none();
         self
     }
 
     /// Whether a refresh could not find out by itself what a failed update has applied.
-    pub fn must_remember(&self, write: Write<'_>) -> bool {
+    pub(crate) fn must_remember(&self, write: Write<'_>) -> bool {
         !self.hidden_changes(write).is_empty()
             || write.adds_shared_entries(self.resource_type)
             || Outline::of(&write.changed(), self.object()).exceeds(write.old)

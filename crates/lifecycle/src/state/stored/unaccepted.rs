@@ -25,24 +25,24 @@ const RUN: &str = "run";
 const FORMER: &str = "former";
 
 #[derive(Default)]
-pub struct Unaccepted {
-    pub values: Vec<Change>,
-    pub entries: Vec<NewEntry>,
+pub(crate) struct Unaccepted {
+    pub(crate) values: Vec<Change>,
+    pub(crate) entries: Vec<NewEntry>,
 }
 
 impl Unaccepted {
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.values.is_empty() && self.entries.is_empty()
     }
 
     /// The paths of the values, and the names of the lists.
-    pub fn paths(&self) -> BTreeSet<String> {
+    pub(crate) fn paths(&self) -> BTreeSet<String> {
         let values = self.values.iter().map(|change| change.path().to_string());
         values.chain(self.entries.iter().map(|entry| entry.name.clone())).collect()
     }
 
     /// A path to one entry, or to a part of each, does not cover a new entry.
-    pub fn outside(mut self, ignored: &IgnoreChanges) -> Self {
+    pub(crate) fn outside(mut self, ignored: &IgnoreChanges) -> Self {
         self.values.retain(|change| !ignored.covers_value(&change.path(), None));
         self.entries.retain(|entry| !ignored.covers(&entry.name) && !ignored.lists_entries_of(&entry.name));
         self
@@ -51,12 +51,12 @@ impl Unaccepted {
 
 impl StoredState {
     /// Whether a refresh of this run has left a note in `stored`, without parsing the rest.
-    pub fn has_note(stored: &Map, run: impl FnOnce() -> Option<String>) -> bool {
+    pub(crate) fn has_note(stored: &Map, run: impl FnOnce() -> Option<String>) -> bool {
         stored.get(DRIFT).is_some_and(|note| run().is_some_and(|run| former(Some(note), &run).is_some()))
     }
 
     /// The changes in `live` since the outputs were last accepted. `run` selects the note that still counts.
-    pub fn unaccepted(&self, program: &Map, live: &Map, run: Option<&str>) -> Unaccepted {
+    pub(crate) fn unaccepted(&self, program: &Map, live: &Map, run: Option<&str>) -> Unaccepted {
         let mut earlier = Cow::Borrowed(&self.outputs);
         if let Some(former) = run.and_then(|run| former(self.note.as_ref(), run)) {
             earlier.to_mut().extend(former.clone());
@@ -72,7 +72,7 @@ impl StoredState {
     }
 
     /// The note for the state that replaces this one.
-    pub fn note(&self, changes: &Unaccepted, run: &str) -> Option<Value> {
+    pub(crate) fn note(&self, changes: &Unaccepted, run: &str) -> Option<Value> {
         let names = changes.values.iter().map(Change::name).chain(changes.entries.iter().map(|it| it.name.as_str()));
         let former = BTreeSet::from_iter(names)
             .into_iter()
@@ -80,12 +80,12 @@ impl StoredState {
         (!changes.is_empty()).then(|| Value::object([(RUN, run.into()), (FORMER, Value::object(former))]))
     }
 
-    pub fn with_note(self, note: Option<Value>) -> Self {
+    pub(crate) fn with_note(self, note: Option<Value>) -> Self {
         Self { note, ..self }
     }
 
     /// Takes the changes that the read `before` a write had out of the outputs. The effects of that write stay.
-    pub fn without_changes(self, changes: &Unaccepted, before: &Map) -> Self {
+    pub(crate) fn without_changes(self, changes: &Unaccepted, before: &Map) -> Self {
         if changes.is_empty() {
             return self;
         }

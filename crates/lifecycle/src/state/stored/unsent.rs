@@ -11,17 +11,17 @@ use crate::state::outline::Outline;
 
 impl StoredState {
     /// Whether a write is unfinished, apart from the values that no read shows.
-    pub fn has_pending_write(&self) -> bool {
+    pub(crate) fn has_pending_write(&self) -> bool {
         self.pending != Pending::default()
     }
 
     /// Whether the mark is set, the create is complete, and no request may be running.
-    pub fn awaits_restore(&self) -> bool {
+    pub(crate) fn awaits_restore(&self) -> bool {
         self.unsent.is_some() && self.creation() == Creation::Complete && self.open_request().is_none()
     }
 
     /// The paths that a failed update has left in doubt, or `None` if that is true of every input.
-    pub fn pending_paths(&self) -> Option<Vec<PropertyPath>> {
+    pub(crate) fn pending_paths(&self) -> Option<Vec<PropertyPath>> {
         match &self.pending.sent {
             Some(sent) => Some(sent.paths()).filter(|paths| !paths.is_empty()),
             None => Some(Vec::new()),
@@ -29,23 +29,23 @@ impl StoredState {
     }
 
     /// The updatable inputs that an unaltered read masks.
-    pub fn masked_inputs(&self, read: &Map) -> Option<Outline> {
+    pub(crate) fn masked_inputs(&self, read: &Map) -> Option<Outline> {
         let masked = masks::hidden(self.inputs.as_ref()?, read, self.object());
         (!masked.is_empty()).then(|| Outline::of(&masked, self.object()))
     }
 
     /// Whether a failed write may have changed a value of this top-level input that no read shows.
-    pub fn is_in_doubt(&self, name: &str) -> bool {
+    pub(crate) fn is_in_doubt(&self, name: &str) -> bool {
         self.creation() != Creation::Complete
             || self.unsent.as_ref().is_some_and(|names| names.is_empty() || names.contains(name))
     }
 
-    pub fn without_unsent(&self) -> Self {
+    pub(crate) fn without_unsent(&self) -> Self {
         Self { unsent: None, ..self.clone() }
     }
 
     /// Keeps the mark of the `earlier` state after an update that wrote nothing.
-    pub fn with_unsent(mut self, earlier: &Self, read: &Map) -> Self {
+    pub(crate) fn with_unsent(mut self, earlier: &Self, read: &Map) -> Self {
         self.pending.sent = self.masked_inputs(read);
         Self { unsent: earlier.unsent.clone(), ..self }
     }

@@ -14,25 +14,25 @@ use crate::model::place::{Place, Shape};
 use crate::model::shared_lists::without_credentials;
 use crate::state::credentials;
 
-pub const HIDDEN: &str = "[secret]";
+pub(crate) const HIDDEN: &str = "[secret]";
 /// A longer string is omitted whole, because redaction would not recognize a part of a secret.
 const MAX_STRING_LENGTH: usize = 200;
 /// No further value is started beyond this length.
 const MAX_LABEL_LENGTH: usize = 400;
 
 /// The names for the entries of one list.
-pub struct Labels<'a> {
-    pub cfn_type: &'a str,
-    pub element: Place,
+pub(crate) struct Labels<'a> {
+    pub(crate) cfn_type: &'a str,
+    pub(crate) element: Place,
     /// The entries in the programs and in the last read, which have secret marks.
-    pub known: Vec<&'a Value>,
+    pub(crate) known: Vec<&'a Value>,
     /// Whether the list as a whole is secret.
-    pub is_secret: bool,
+    pub(crate) is_secret: bool,
 }
 
 impl Labels<'_> {
     /// Returns a function that names the entry at an index. It searches the known entries for secret keys only once.
-    pub fn namer(&self) -> impl Fn(&Value, usize) -> String {
+    pub(crate) fn namer(&self) -> impl Fn(&Value, usize) -> String {
         let is_hidden = self.is_secret || self.known.iter().any(|known| known.is_secret());
         let has_secret_key = LazyCell::new(move || {
             self.known.iter().any(|known| identifier_of(known, self.element).unwrap_or(known).contains_secret())
@@ -45,7 +45,7 @@ impl Labels<'_> {
     }
 
     /// All values of an entry, as far as they are not secret.
-    pub fn in_full(&self, entry: &Value) -> String {
+    pub(crate) fn in_full(&self, entry: &Value) -> String {
         let mut label = String::new();
         self.write(&mut label, entry, self.element, &self.known);
         label

@@ -23,7 +23,7 @@ struct Located<'a> {
 impl Unlisted {
     /// The steps of the list's JSON pointer in `other`, unless that lacks its parent. `base` is the read without its
     /// unlisted tags.
-    pub fn follow(&self, base: &Map, other: &Map, object: Object) -> Option<Vec<String>> {
+    pub(crate) fn follow(&self, base: &Map, other: &Map, object: Object) -> Option<Vec<String>> {
         Some(locate(&self.steps, base, other, object)?.cfn_steps)
     }
 

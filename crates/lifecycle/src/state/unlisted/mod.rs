@@ -18,41 +18,42 @@ mod search;
 
 use value::{Map, Segment};
 
-pub use label::{HIDDEN, Labels};
-pub use search::{Versions, find, may_have_any};
+pub(crate) use label::{HIDDEN, Labels};
+pub(crate) use search::find;
+pub(crate) use search::{Versions, may_have_any};
 
 use crate::model::place::Object;
 
 /// A live list, or a map of tags, with unlisted entries.
-pub struct Unlisted {
+pub(crate) struct Unlisted {
     /// The position in the read, under SDK and CloudFormation names.
     steps: Vec<Segment>,
-    pub cfn_steps: Vec<String>,
+    pub(crate) cfn_steps: Vec<String>,
     /// The position for messages, as far as it is not secret.
-    pub path: String,
-    pub are_tags: bool,
+    pub(crate) path: String,
+    pub(crate) are_tags: bool,
     /// Whether the program changes the outermost list on the path, which a patch then sends whole. Tags are not such a list.
-    pub is_outer_list_changed: bool,
-    pub entries: Vec<Entry>,
+    pub(crate) is_outer_list_changed: bool,
+    pub(crate) entries: Vec<Entry>,
 }
 
 impl Unlisted {
     /// The entries that an update must not remove.
-    pub fn staying(&self) -> impl Iterator<Item = &Entry> {
+    pub(crate) fn staying(&self) -> impl Iterator<Item = &Entry> {
         self.entries.iter().filter(|entry| entry.fate != Fate::Named)
     }
 }
 
-pub struct Entry {
+pub(crate) struct Entry {
     /// Its index or key in the read.
-    pub at: Segment,
+    pub(crate) at: Segment,
     /// Its key, or else its values, without secrets.
-    pub label: String,
-    pub fate: Fate,
+    pub(crate) label: String,
+    pub(crate) fate: Fate,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Fate {
+pub(crate) enum Fate {
     /// A tag that is part of AWS's form of the inputs.
     Kept,
     /// A tag that stays, and that the next refresh reports as drift.
@@ -64,7 +65,7 @@ pub enum Fate {
 }
 
 /// Removes the entries that the next refresh must report from `other`, which is another version of `live`.
-pub fn remove(found: &[Unlisted], live: &Map, other: &mut Map, object: Object) {
+pub(crate) fn remove(found: &[Unlisted], live: &Map, other: &mut Map, object: Object) {
     // Start with the inner lists, because a removal from an outer one shifts their positions.
     for list in found.iter().rev() {
         list.remove_from(live, other, object);

@@ -21,17 +21,17 @@ use crate::state::import::is_placeholder;
 use crate::state::origins::Origins;
 
 /// The other versions of the live value at one path.
-pub struct Versions<'a, T> {
-    pub old: Option<&'a T>,
-    pub new: Option<&'a T>,
+pub(crate) struct Versions<'a, T> {
+    pub(crate) old: Option<&'a T>,
+    pub(crate) new: Option<&'a T>,
     /// The last read, from which the plan was made.
-    pub stored: Option<&'a T>,
+    pub(crate) stored: Option<&'a T>,
     /// AWS's confirmed form of `old`.
-    pub form: Option<&'a T>,
+    pub(crate) form: Option<&'a T>,
     /// A form that may contain drift.
-    pub tentative: Option<&'a T>,
+    pub(crate) tentative: Option<&'a T>,
     /// The origins of the values in `stored`.
-    pub origins: &'a Origins,
+    pub(crate) origins: &'a Origins,
 }
 
 /// Computes the input that a refresh would store at one path.
@@ -51,14 +51,14 @@ struct Site<'a> {
 }
 
 /// A quick test of a live value against the old and the new input. Most are scalars, or read as they were written.
-pub fn may_have_any(inputs: [Option<&Value>; 2], live: &Value) -> bool {
+pub(crate) fn may_have_any(inputs: [Option<&Value>; 2], live: &Value) -> bool {
     is_container(live) && inputs != [None, None] && !inputs.contains(&Some(live))
 }
 
 /// Returns the lists of `live` that have unlisted entries, outer ones first.
 ///
 /// `drifted` costs a whole refresh, and matters only if an entry has no partner in the inputs.
-pub fn find(
+pub(crate) fn find(
     resource_type: ResourceType,
     versions: &Versions<'_, Map>,
     live: &Map,

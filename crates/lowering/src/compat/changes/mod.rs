@@ -35,7 +35,7 @@ pub enum Base {
 
 impl Base {
     /// Describes the limits of a comparison with this baseline.
-    pub fn limits(self) -> Option<&'static str> {
+    pub(crate) fn limits(self) -> Option<&'static str> {
         match self {
             Base::Inventory => None,
             Base::PackageSchema => Some(
@@ -55,16 +55,16 @@ impl Base {
 #[serde(rename_all = "camelCase")]
 pub struct Change {
     /// The module, which is the token's middle part.
-    pub module: String,
+    pub(crate) module: String,
     /// The effect on programs.
-    pub impact: Impact,
+    pub(crate) impact: Impact,
     /// The kind of change.
     pub kind: Kind,
     /// The resource, type or function. For a rename, the new token.
     pub token: String,
     /// The affected property, path or enum value.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub path: Option<String>,
+    pub(crate) path: Option<String>,
     /// The old value, if relevant.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub before: Option<String>,
@@ -72,7 +72,7 @@ pub struct Change {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
     /// The consequence for users.
-    pub why: &'static str,
+    pub(crate) why: &'static str,
 }
 
 impl Change {

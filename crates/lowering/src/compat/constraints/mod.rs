@@ -67,11 +67,11 @@ pub(super) type Facts = BTreeMap<String, String>;
 #[derive(Debug, Clone, Default)]
 pub(super) struct Place {
     /// The facts as in the file, each after a tab. Most are only compared, so they are not parsed into a map.
-    pub text: String,
+    pub(crate) text: String,
     /// The shortest SDK path to a property. It is not stored, because new properties can change it.
-    pub path: String,
+    pub(crate) path: String,
     /// The token of a nested property's object type. It is not stored either.
-    pub owner: Option<String>,
+    pub(crate) owner: Option<String>,
 }
 
 impl Place {

@@ -43,7 +43,7 @@ impl Line {
     }
 
     /// Whether the subject is generated from a schema rather than hand-written.
-    pub fn is_generated(&self) -> bool {
+    pub(crate) fn is_generated(&self) -> bool {
         let hand_written = ["aws-native:index:", "aws-native:config:", "aws-native:cloudcontrol:"];
         !hand_written.iter().any(|prefix| self.subject.starts_with(prefix))
             && !crate::package::header::is_in_service_module(&self.subject)
@@ -51,7 +51,7 @@ impl Line {
 }
 
 /// Returns the sorted facts of a package schema. Missing sections are skipped.
-pub fn lines(package: &Value) -> Vec<Line> {
+pub(crate) fn lines(package: &Value) -> Vec<Line> {
     let mut lines = Vec::new();
     for (token, resource) in members(package, "resources") {
         properties(&mut lines, "O", token, resource, ("properties", "required"), true);
@@ -134,18 +134,13 @@ fn strings<'v>(parent: &'v Value, key: &str) -> impl Iterator<Item = &'v str> {
 }
 
 /// Returns the hexadecimal SHA-256 of the lines in the given order, with a line feed added to each.
-pub fn digest<'l>(lines: impl IntoIterator<Item = &'l str>) -> String {
+pub(crate) fn digest<'l>(lines: impl IntoIterator<Item = &'l str>) -> String {
     let mut hash = Sha256::new();
     for line in lines {
         hash.update(line);
         hash.update("\n");
     }
     hex::encode(hash.finalize())
-}
-
-/// Encodes bytes as lowercase hexadecimal.
-pub fn hexadecimal(bytes: &[u8]) -> String {
-    hex::encode(bytes)
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 /// The row of the header, the configuration and the provider.
-pub const PACKAGE: &str = "package";
+pub(crate) const PACKAGE: &str = "package";
 
 /// Omitted from the rows.
 const PREFIX: &str = "aws-native:";

@@ -36,11 +36,11 @@ const HEADER: &str = "# Written by `make accept`; see docs/dev/refreshing-schema
 #[error("{file}:{line}: {reason}; restore it from version control")]
 pub struct InventoryError {
     /// The file.
-    pub file: String,
+    pub(crate) file: String,
     /// One-based line number.
-    pub line: usize,
+    pub(crate) line: usize,
     /// The problem.
-    pub reason: &'static str,
+    pub(crate) reason: &'static str,
 }
 
 impl Inventory {

@@ -24,26 +24,26 @@ pub struct Inventory {
     /// Tokens of the functions other than getters.
     pub functions: BTreeSet<String>,
     /// Skip reasons by type name, or by file name if the type is unknown.
-    pub left_out: BTreeMap<String, String>,
+    pub(crate) left_out: BTreeMap<String, String>,
 }
 
 /// One resource.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ResourceFacts {
     /// CloudFormation type name; `None` for the hand-written ones.
-    pub cfn_type: Option<String>,
+    pub(crate) cfn_type: Option<String>,
     /// Token of the getter, when there is one.
-    pub getter: Option<String>,
+    pub(crate) getter: Option<String>,
     /// SDK paths of the identifier's parts, in order.
-    pub identifier: Vec<String>,
+    pub(crate) identifier: Vec<String>,
     /// Top-level properties by SDK name.
     pub properties: Members,
     /// SDK paths whose change replaces the resource.
-    pub create_only: BTreeSet<String>,
+    pub(crate) create_only: BTreeSet<String>,
     /// SDK paths that the service sets.
-    pub read_only: BTreeSet<String>,
+    pub(crate) read_only: BTreeSet<String>,
     /// SDK paths that are never read back.
-    pub write_only: BTreeSet<String>,
+    pub(crate) write_only: BTreeSet<String>,
 }
 
 /// One property, of a resource or of an object type.

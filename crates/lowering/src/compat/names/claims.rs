@@ -4,9 +4,9 @@
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Claim {
     /// The resource's name in the same module.
-    pub resource: String,
+    pub(crate) resource: String,
     /// The name that the naming rules produced, if it was taken.
-    pub wanted: Option<String>,
+    pub(crate) wanted: Option<String>,
 }
 
 /// The owners of a type. A sorted vector, because nearly all types have exactly one.
@@ -15,24 +15,24 @@ pub struct Claims(Vec<Claim>);
 
 impl Claims {
     /// Adds a claim unless it is already present.
-    pub fn insert(&mut self, claim: Claim) {
+    pub(crate) fn insert(&mut self, claim: Claim) {
         if let Err(at) = self.0.binary_search(&claim) {
             self.0.insert(at, claim);
         }
     }
 
     /// Returns the first claim.
-    pub fn first(&self) -> Option<&Claim> {
+    pub(crate) fn first(&self) -> Option<&Claim> {
         self.0.first()
     }
 
     /// Iterates over the claims in order.
-    pub fn iter(&self) -> std::slice::Iter<'_, Claim> {
+    pub(crate) fn iter(&self) -> std::slice::Iter<'_, Claim> {
         self.0.iter()
     }
 
     /// Whether the type has no owner, as for hand-written types.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 }

@@ -9,11 +9,11 @@ use std::fmt;
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Disagreement {
     /// Locked names missing from the inventory.
-    pub only_locked: Vec<String>,
+    pub(crate) only_locked: Vec<String>,
     /// Locked modules missing from the inventory.
-    pub modules_not_listed: BTreeSet<String>,
+    pub(crate) modules_not_listed: BTreeSet<String>,
     /// Inventory names that the lock lacks or marks as removed.
-    pub only_listed: Vec<String>,
+    pub(crate) only_listed: Vec<String>,
 }
 
 impl NameLock {

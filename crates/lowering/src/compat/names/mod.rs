@@ -34,7 +34,7 @@ pub struct NameLock {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct LockedModule {
     /// Functions other than getters. The value is true for removed ones.
-    pub functions: BTreeMap<String, bool>,
+    pub(crate) functions: BTreeMap<String, bool>,
     /// Resources.
     pub resources: BTreeMap<String, LockedResource>,
     /// Object and enum types.
@@ -45,11 +45,11 @@ pub struct LockedModule {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct LockedResource {
     /// The owning CloudFormation type, or `None` for a hand-written resource.
-    pub cfn_type: Option<String>,
+    pub(crate) cfn_type: Option<String>,
     /// The getter's name, if one was ever published.
-    pub getter: Option<String>,
+    pub(crate) getter: Option<String>,
     /// CloudFormation names by SDK name.
-    pub properties: LockedMembers,
+    pub(crate) properties: LockedMembers,
     /// Whether it is no longer published.
     pub gone: bool,
 }
@@ -58,18 +58,18 @@ pub struct LockedResource {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LockedType {
     /// Object or enum.
-    pub kind: TypeKind,
+    pub(crate) kind: TypeKind,
     /// The owning resources. Empty for a hand-written type.
-    pub claims: Claims,
+    pub(crate) claims: Claims,
     /// For an object, CloudFormation names by SDK name. For an enum, member names by value.
     pub members: LockedMembers,
     /// Whether it is no longer published.
-    pub gone: bool,
+    pub(crate) gone: bool,
 }
 
 /// The kind of a named type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TypeKind {
+pub(crate) enum TypeKind {
     /// An object.
     Object,
     /// An enum.

@@ -12,7 +12,7 @@ const ASSET_FUNCTIONS: [&str; 3] = ["fn::fileArchive", "fn::fileAsset", "fn::str
 /// # Errors
 ///
 /// Returns the path and cause of the first mismatch.
-pub fn inputs(package: &Package, token: &str, value: &Value) -> Result<(), String> {
+pub(crate) fn inputs(package: &Package, token: &str, value: &Value) -> Result<(), String> {
     let resource = package.resources.get(token).ok_or_else(|| format!("there is no resource {token}"))?;
     check_properties(package, token, &resource.inputs, &resource.required_inputs, value)
 }

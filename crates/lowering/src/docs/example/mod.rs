@@ -2,7 +2,7 @@
 //!
 //! The end-to-end tests deploy, edit and destroy each program. One that does not fit the package is omitted and reported.
 
-pub mod check;
+pub(crate) mod check;
 pub(crate) mod written;
 
 use std::collections::BTreeMap;

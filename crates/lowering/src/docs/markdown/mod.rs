@@ -24,7 +24,7 @@ use std::borrow::Cow;
 const MAX_ROUNDS: usize = 8;
 
 /// Returns the description as trimmed Markdown.
-pub fn clean(text: &str) -> String {
+pub(crate) fn clean(text: &str) -> String {
     let mut text = normalize_characters(text).into_owned();
     for _ in 0..MAX_ROUNDS {
         let next = round(&text);

@@ -67,8 +67,6 @@ pub struct Step {
     pub pointer: String,
     /// JSON pointer of the definition that the node refers to.
     pub target: Option<String>,
-    /// The name prefix for nested types.
-    pub name: String,
     /// The property that the node describes, when it describes one.
     pub member: Option<Member>,
     /// The rules applied, in order.
@@ -158,8 +156,6 @@ pub struct ListedPath {
     /// The target property: its type's token (`None` for the resource) and its SDK name. `None` if the path leads
     /// to no property that can be marked.
     pub place: Option<(Option<Token>, String)>,
-    /// Whether this entry set `replaceOnChanges` on the target. Building the getter may clear it again.
-    pub marked: bool,
 }
 
 /// Resolves the entries of all path lists.
@@ -172,7 +168,6 @@ pub(crate) fn listed_paths(
     for list in PathList::ALL {
         for (index, path) in list.of(schema).iter().enumerate() {
             let published = create_only::find(&path.published_sdk_path(), outputs, types);
-            let marked = list == PathList::CreateOnly && published.is_some();
             // Fall back to the runtime's lenient interpretation of malformed pointers.
             let place = published.or_else(|| create_only::find(&path.to_sdk_path(), outputs, types));
             listed.push(ListedPath {
@@ -180,7 +175,6 @@ pub(crate) fn listed_paths(
                 pointer: format!("#/{}/{index}", list.keyword()),
                 text: path.pointer().to_owned(),
                 place: place.map(|Target { token, property }| (token, property)),
-                marked,
             });
         }
     }

@@ -27,7 +27,7 @@ impl<'a> Recorder<'a> {
         Recorder { nodes, steps: Vec::new(), registered: Vec::new(), stack: Vec::new(), member: None, last: None }
     }
 
-    fn enter(&mut self, parent_name: &str, node: &Node) {
+    fn enter(&mut self, node: &Node) {
         let mut member = self.member.take();
         let parent = self.stack.last().copied();
         let enclosing = parent.and_then(|parent| self.steps.get(parent));
@@ -51,7 +51,6 @@ impl<'a> Recorder<'a> {
             parent,
             pointer,
             target,
-            name: parent_name.to_owned(),
             member,
             rules: Vec::new(),
             result: TypeSpec::Any,
@@ -76,9 +75,9 @@ impl TypeBuilder<'_> {
     }
 
     /// Begins the step of a node.
-    pub(crate) fn trace_enter(&mut self, parent: &str, node: &Node) {
+    pub(crate) fn trace_enter(&mut self, node: &Node) {
         if let Some(trace) = &mut self.trace {
-            trace.enter(parent, node);
+            trace.enter(node);
         }
     }
 

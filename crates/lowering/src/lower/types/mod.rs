@@ -198,7 +198,7 @@ impl<'a> TypeBuilder<'a> {
             return Err(LowerError::TooDeep { pointer: self.pointer(node), limit: MAX_DEPTH });
         }
         self.depth += 1;
-        self.trace_enter(parent, node);
+        self.trace_enter(node);
         let resolved = self.schema.resolve(node).unwrap_or(node);
         let typed = self.classify_stable(parent, node).map(|typed| typed.with_listed_types(resolved));
         self.trace_leave(&typed);

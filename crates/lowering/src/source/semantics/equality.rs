@@ -13,34 +13,34 @@ use crate::source::yaml::Located;
 #[serde(deny_unknown_fields)]
 pub struct EqualityRule {
     /// The comparison.
-    pub hint: Hint,
+    pub(crate) hint: Hint,
     /// Exact CloudFormation property names. They match at any depth outside maps if the hint applies to their type.
     #[serde(default)]
-    pub names: Vec<Located<String>>,
+    pub(crate) names: Vec<Located<String>>,
     /// Individual properties.
     #[serde(default)]
-    pub paths: Vec<Located<TypePath>>,
+    pub(crate) paths: Vec<Located<TypePath>>,
     /// The service behavior that justifies the rule.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Link to supporting documentation.
-    pub link: String,
+    pub(crate) link: String,
 }
 
 /// A property of one type.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct TypePath {
+pub(crate) struct TypePath {
     /// CloudFormation type name.
     #[serde(rename = "type")]
-    pub cfn_type: String,
+    pub(crate) cfn_type: String,
     /// CloudFormation property path, separated by `/`, with `*` for list elements.
-    pub path: String,
+    pub(crate) path: String,
 }
 
 /// A kind of equivalence between values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub enum Hint {
+pub(crate) enum Hint {
     /// A name or ID equals the ARN that ends in it.
     ArnOrId,
     /// Case is ignored.

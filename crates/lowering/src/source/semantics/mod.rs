@@ -46,7 +46,7 @@ impl<T> Default for Entries<T> {
 #[error("{place}: {what}; fix or remove the entry")]
 pub struct Unused {
     /// The entry.
-    pub place: Place,
+    pub(crate) place: Place,
     /// The reason.
     pub what: String,
 }

@@ -10,28 +10,28 @@ use serde::Deserialize;
 pub struct NameLimit {
     /// CloudFormation type name.
     #[serde(rename = "type")]
-    pub cfn_type: String,
+    pub(crate) cfn_type: String,
     /// CloudFormation name of the property that gets a generated name.
-    pub property: String,
+    pub(crate) property: String,
     /// Minimum length in bytes.
-    pub min: Option<u32>,
+    pub(crate) min: Option<u32>,
     /// Maximum length in bytes.
-    pub max: Option<u32>,
+    pub(crate) max: Option<u32>,
     /// `lower` if the service rejects uppercase letters.
-    pub letters: Option<Letters>,
+    pub(crate) letters: Option<Letters>,
     /// Overrides the separator derived from the schema's pattern.
-    pub separator: Option<Separator>,
+    pub(crate) separator: Option<Separator>,
     /// A suffix that another property requires.
-    pub suffix: Option<Suffix>,
+    pub(crate) suffix: Option<Suffix>,
     /// The constraints that the Go provider's metadata also has. Do not add to this list.
     #[serde(default)]
-    pub published: Vec<Published>,
+    pub(crate) published: Vec<Published>,
     /// Lengths that the pinned schemas now declare. They are retained for parity on older schemas
     /// (`codegen/compat/README.md`).
     #[serde(default)]
-    pub stated: Vec<Length>,
+    pub(crate) stated: Vec<Length>,
     /// Link to the documentation of the limit.
-    pub link: String,
+    pub(crate) link: String,
     /// A free-form note.
     pub note: Option<String>,
 }
@@ -39,7 +39,7 @@ pub struct NameLimit {
 /// The letter case that a service allows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
-pub enum Letters {
+pub(crate) enum Letters {
     /// Lowercase only.
     Lower,
 }
@@ -47,7 +47,7 @@ pub enum Letters {
 /// The separator in a generated name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
-pub enum Separator {
+pub(crate) enum Separator {
     /// `-`, if the service accepts it although the pattern does not.
     Dash,
     /// `_`.
@@ -59,17 +59,17 @@ pub enum Separator {
 /// A suffix required when another property is true. It counts toward the maximum length.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct Suffix {
+pub(crate) struct Suffix {
     /// SDK name of the other property.
-    pub when: String,
+    pub(crate) when: String,
     /// The suffix.
-    pub text: String,
+    pub(crate) text: String,
 }
 
 /// A part of an entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
-pub enum Published {
+pub(crate) enum Published {
     /// `min` and `max`.
     Lengths,
     /// `suffix`.
@@ -79,7 +79,7 @@ pub enum Published {
 /// One of the two lengths of an entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
-pub enum Length {
+pub(crate) enum Length {
     /// `min`.
     Min,
     /// `max`.

@@ -10,37 +10,37 @@ use crate::source::yaml::Located;
 #[serde(deny_unknown_fields)]
 pub struct SetRules {
     /// Rules by the property's name.
-    pub rules: Vec<Located<SetRule>>,
+    pub(crate) rules: Vec<Located<SetRule>>,
     /// Ordered lists that a rule or the schema would otherwise make sets.
     #[serde(default)]
-    pub exceptions: Vec<Located<SetException>>,
+    pub(crate) exceptions: Vec<Located<SetException>>,
 }
 
 /// Lists with these names are sets, at any depth outside maps.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct SetRule {
+pub(crate) struct SetRule {
     /// `Name` for lists of strings in every type; `AWS::Service::Type/Name` for any list in one type.
-    pub names: Vec<Located<String>>,
+    pub(crate) names: Vec<Located<String>>,
     /// The reason that order is irrelevant.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Link to supporting documentation.
-    pub link: String,
+    pub(crate) link: String,
 }
 
 /// An ordered list that matches a rule or has `insertionOrder: false`.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct SetException {
+pub(crate) struct SetException {
     /// CloudFormation type name.
     #[serde(rename = "type")]
-    pub cfn_type: String,
+    pub(crate) cfn_type: String,
     /// CloudFormation property path, separated by `/`, with `*` for list elements.
-    pub path: String,
+    pub(crate) path: String,
     /// The reason that order matters.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Link to supporting documentation.
-    pub link: String,
+    pub(crate) link: String,
 }
 
 impl SetRules {

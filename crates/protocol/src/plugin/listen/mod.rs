@@ -11,7 +11,7 @@ use tokio::net::{TcpListener, TcpStream};
 use super::{Access, PluginError};
 
 /// The environment variable that overrides the listen address.
-pub const ADDRESS_VARIABLE: &str = "PULUMI_PLUGIN_LISTEN_ADDRESS";
+pub(crate) const ADDRESS_VARIABLE: &str = "PULUMI_PLUGIN_LISTEN_ADDRESS";
 
 /// The loopback interface, with a port that the system chooses. The engine dials IPv4.
 const DEFAULT_ADDRESS: &str = "127.0.0.1:0";
@@ -54,7 +54,7 @@ impl Listener {
 
     /// Returns `None` for a Unix socket.
     #[must_use]
-    pub fn tcp_address(&self) -> Option<SocketAddr> {
+    pub(crate) fn tcp_address(&self) -> Option<SocketAddr> {
         match &self.0 {
             Socket::Tcp(listener) => listener.local_addr().ok(),
             #[cfg(unix)]

@@ -38,16 +38,16 @@ const CHECK_PROFILE: &str =
 
 /// A role in IAM Identity Center.
 #[derive(Debug)]
-pub struct Sso {
-    pub profile: String,
+pub(crate) struct Sso {
+    pub(crate) profile: String,
     /// The profile as messages name it.
-    pub origin: String,
-    pub cache_directory: PathBuf,
+    pub(crate) origin: String,
+    pub(crate) cache_directory: PathBuf,
     /// The name of the `sso-session`, or the start URL of a legacy profile.
-    pub cache_key: String,
-    pub region: String,
-    pub account_id: String,
-    pub role_name: String,
+    pub(crate) cache_key: String,
+    pub(crate) region: String,
+    pub(crate) account_id: String,
+    pub(crate) role_name: String,
 }
 
 impl Sso {

@@ -49,7 +49,7 @@ use crate::state::import::project_value;
 use crate::state::origins::Origins;
 use crate::state::write_only::has_write_only_secret;
 
-pub use report::LiveChange;
+pub(crate) use report::LiveChange;
 pub(super) use report::Reporter;
 
 /// The resource, or one value of it, in each of its versions.

@@ -17,12 +17,12 @@ use crate::model::resource_type::ResourceType;
 use crate::state::unlisted::{HIDDEN, Labels};
 
 /// A value in AWS that an update would undo.
-pub struct LiveChange {
-    pub path: String,
+pub(crate) struct LiveChange {
+    pub(crate) path: String,
     /// The key of its list entry, as in `id "logs"`, because the index may differ between AWS and the program.
-    pub entry: Option<String>,
+    pub(crate) entry: Option<String>,
     /// `None` if someone had removed the value.
-    pub value: Option<String>,
+    pub(crate) value: Option<String>,
 }
 
 pub(in crate::change::patch) struct Reporter<'a> {

@@ -22,14 +22,14 @@ use crate::state::import::project_value;
 use crate::state::masks;
 
 /// For each element of the old and of the new input, whether its live partner is a guess.
-pub struct Lookalikes {
+pub(crate) struct Lookalikes {
     old: Vec<bool>,
     new: Vec<bool>,
 }
 
 impl Lookalikes {
     /// An edit tells former lookalikes apart only if each of them then describes its live partner.
-    pub fn of(versions: ListVersions<'_>, partners: &[Option<Partner>]) -> Self {
+    pub(crate) fn of(versions: ListVersions<'_>, partners: &[Option<Partner>]) -> Self {
         let ListVersions { element, old, new, live, .. } = versions;
         let mut found = Self { old: among(old, element), new: among(new, element) };
 
@@ -49,13 +49,13 @@ impl Lookalikes {
     }
 
     /// Whether the element with these indexes is one.
-    pub fn has(&self, old: Option<usize>, new: Option<usize>) -> bool {
+    pub(crate) fn has(&self, old: Option<usize>, new: Option<usize>) -> bool {
         old.is_some_and(|at| self.old.get(at) == Some(&true)) || new.is_some_and(|at| self.new.get(at) == Some(&true))
     }
 
     /// Whether an `ignored` path may mean the live value at `path`. The live index, which is the step at `depth`, may stand
     /// for any of the lookalikes.
-    pub fn may_select(&self, ignored: &PropertyPath, path: &PropertyPath, depth: usize) -> bool {
+    pub(crate) fn may_select(&self, ignored: &PropertyPath, path: &PropertyPath, depth: usize) -> bool {
         ignored.segments().iter().zip(path.segments()).enumerate().all(|(at, steps)| match steps {
             (Segment::Index(index), _) if at == depth => self.has(Some(*index), Some(*index)),
             (Segment::Key(key), _) if key == "*" => true,
@@ -71,7 +71,7 @@ struct Group<'a> {
 }
 
 /// For each element, whether another one differs from it only in values that no read shows.
-pub fn among(items: &[Value], element: Place) -> Vec<bool> {
+pub(crate) fn among(items: &[Value], element: Place) -> Vec<bool> {
     if element.is_write_only() || !element.marks.below(Mark::WriteOnly) {
         return vec![false; items.len()];
     }
@@ -88,7 +88,7 @@ pub fn among(items: &[Value], element: Place) -> Vec<bool> {
 }
 
 /// Whether AWS returns the write-only values of `item` despite the schema, so that its partner is no guess.
-pub fn is_identified(item: &Value, element: Place, actual: LiveValue<'_>) -> bool {
+pub(crate) fn is_identified(item: &Value, element: Place, actual: LiveValue<'_>) -> bool {
     // Only the model still has the masks.
     element.touches(actual.live, Mark::WriteOnly)
         && !masks::may_have_any(&value::json::from_json(actual.model))

@@ -66,7 +66,7 @@ fn value(
 }
 
 /// Sets a value that is new or has changed, part by part where the live model has the object.
-pub fn set(
+pub(crate) fn set(
     patch: &mut Patch,
     place: Place,
     old: Option<&Value>,
@@ -300,7 +300,7 @@ fn same_json(desired: &Json, model: &Json, place: Place) -> bool {
     }
 }
 
-pub fn same_set(one: &[Json], other: &[Json]) -> bool {
+pub(crate) fn same_set(one: &[Json], other: &[Json]) -> bool {
     let sorted = |items: &[Json]| {
         let mut serialized: Vec<String> = items.iter().map(Json::to_string).collect();
         serialized.sort_unstable();

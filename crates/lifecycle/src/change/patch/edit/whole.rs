@@ -33,7 +33,7 @@ struct ObjectVersions<'a> {
 /// Merges the new value with the parts of `model` to preserve. Returns `None` if nothing can be sent.
 ///
 /// `old` is the previous input. Properties that the program removed from it are not preserved.
-pub fn merged(
+pub(crate) fn merged(
     place: Place,
     old: Option<&Value>,
     new: &Value,
@@ -82,7 +82,12 @@ pub fn merged(
 }
 
 /// The program's element without the values of a live partner that is only a guess. No patch may drop create-only ones.
-pub fn unmerged(element: Place, new: &Value, actual: LiveValue<'_>, at: InputPath<'_>) -> Result<Json, ConvertError> {
+pub(crate) fn unmerged(
+    element: Place,
+    new: &Value,
+    actual: LiveValue<'_>,
+    at: InputPath<'_>,
+) -> Result<Json, ConvertError> {
     let json = if element.touches(actual.live, Mark::CreateOnly) {
         // As the old input, the live element loses all that the program lacks and may remove.
         merged(element, Some(actual.live), new, actual, at)?
@@ -115,7 +120,7 @@ pub(super) fn same_arm(place: Place, old: Option<&Value>, new: &Value) -> bool {
 }
 
 /// Whether the live value is of a conflicting union arm.
-pub fn is_of_another_arm(place: Place, live: &Value, new: &Value) -> bool {
+pub(crate) fn is_of_another_arm(place: Place, live: &Value, new: &Value) -> bool {
     matches!(place.ty, Type::Union(arms) if union::exclude_each_other(arms, live, new))
 }
 

@@ -20,11 +20,11 @@ use crate::model::shared_lists::{self, SharedList};
 use crate::state::shared_lists::Ownership;
 
 /// A live model with its foreign entries set aside.
-pub struct Carried<'a> {
+pub(crate) struct Carried<'a> {
     resource_type: ResourceType,
     live: &'a Json,
     /// The model to build the patch on.
-    pub model: Cow<'a, Json>,
+    pub(crate) model: Cow<'a, Json>,
     lists: Vec<Foreign>,
 }
 
@@ -38,7 +38,13 @@ struct Foreign {
 }
 
 impl<'a> Carried<'a> {
-    pub fn of(resource_type: ResourceType, ownership: &Ownership, olds: &Map, news: &Map, live: &'a Json) -> Self {
+    pub(crate) fn of(
+        resource_type: ResourceType,
+        ownership: &Ownership,
+        olds: &Map,
+        news: &Map,
+        live: &'a Json,
+    ) -> Self {
         let mut carried = Self { resource_type, live, model: Cow::Borrowed(live), lists: Vec::new() };
         for list in shared_lists::of(resource_type.cfn_type()) {
             let pointer = format!("/{}", list.path);
@@ -69,7 +75,7 @@ impl<'a> Carried<'a> {
     }
 
     /// Converts a patch for [`Self::model`] to one for the live model.
-    pub fn restore(&self, patch: Patch, schema: Option<&Schema>) -> Result<Patch, PatchError> {
+    pub(crate) fn restore(&self, patch: Patch, schema: Option<&Schema>) -> Result<Patch, PatchError> {
         if patch.is_empty() || self.lists.is_empty() {
             return Ok(patch);
         }

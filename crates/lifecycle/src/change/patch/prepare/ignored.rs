@@ -32,21 +32,21 @@ use crate::state::{masks, refresh};
 
 /// The inputs of an update, with live values at the ignored paths.
 #[derive(Default)]
-pub struct Preserved {
-    pub old: Map,
-    pub new: Map,
+pub(crate) struct Preserved {
+    pub(crate) old: Map,
+    pub(crate) new: Map,
     /// The paths at which `new` differs from the engine's inputs, as far as they are not secret.
-    pub paths: Vec<PreservedPath>,
+    pub(crate) paths: Vec<PreservedPath>,
     /// The lists in which a live element has no partner, and an ignored value that has changed since the last refresh.
-    pub blocking: Vec<String>,
+    pub(crate) blocking: Vec<String>,
     /// Those in which the stored read already differs from the inputs, which may only be AWS's form of them.
     doubtful: Vec<PropertyPath>,
 }
 
-pub struct PreservedPath {
-    pub path: PropertyPath,
+pub(crate) struct PreservedPath {
+    pub(crate) path: PropertyPath,
     /// Whether the engine had changed the element's value there, by copying that of another element.
-    pub is_copied: bool,
+    pub(crate) is_copied: bool,
 }
 
 /// The rest of an ignored path.
@@ -72,7 +72,7 @@ struct Site<'a> {
 
 impl Preserved {
     /// Returns `None` if the engine's inputs need no change.
-    pub fn of(
+    pub(crate) fn of(
         resource_type: ResourceType,
         ignore_changes: &IgnoreChanges,
         state: &StoredState,

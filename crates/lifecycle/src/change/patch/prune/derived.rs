@@ -33,7 +33,7 @@ struct LiveProperty<'a> {
 
 /// Whether a live property of a list element, which the program does not give, is derived from one that it gives.
 /// If a selector changes, every removable property counts as derived.
-pub fn is_derived(object: Object, added: Property, given: &Map, live: &Map) -> bool {
+pub(crate) fn is_derived(object: Object, added: Property, given: &Map, live: &Map) -> bool {
     let Some(value) = live.get(added.name()) else { return false };
     if !is_removable(object.place(added)) {
         return false;
@@ -107,7 +107,7 @@ fn repeats(source: LiveProperty<'_>, added: LiveProperty<'_>) -> bool {
 }
 
 /// Removes the other encodings and stale references that the operations so far leave in the model.
-pub fn remove(merge: &Merge<'_>, draft: &mut Draft) {
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) {
     members(&mut draft.patch, merge.object(), merge.new, merge.unmasked.root());
 }
 

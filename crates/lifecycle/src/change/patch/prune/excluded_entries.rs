@@ -8,7 +8,7 @@ use crate::change::patch::merge::{Draft, Merge};
 use crate::model::rejected_entries;
 
 /// Keeps those entries of the read from stopping the update. They are AWS's own, and only state that a feature is off.
-pub fn exempt(merge: &Merge<'_>, draft: &mut Draft) {
+pub(crate) fn exempt(merge: &Merge<'_>, draft: &mut Draft) {
     for selector in rejected_entries::excluded(merge.resource()) {
         let Some(value) = merge.read.live.get(selector.property.name()) else { continue };
         let excluded = selector.unwritten(value, merge.new);
@@ -19,7 +19,7 @@ pub fn exempt(merge: &Merge<'_>, draft: &mut Draft) {
 }
 
 /// Adds the removals to a patch that is otherwise complete.
-pub fn remove(merge: &Merge<'_>, draft: &mut Draft) {
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) {
     let (patch, model) = (&mut draft.patch, merge.read.model);
     for selector in rejected_entries::excluded(merge.resource()) {
         let Some(patched) = patch.applied_to(model) else { return };

@@ -42,15 +42,15 @@ use crate::state::origins::Origins;
 
 /// AWS's message about the first attempt.
 #[derive(Clone, Copy)]
-pub struct Refusal<'a> {
-    pub message: &'a str,
+pub(crate) struct Refusal<'a> {
+    pub(crate) message: &'a str,
     /// Whether the message has the words of a property's name.
-    pub names: &'a dyn Fn(&str) -> bool,
+    pub(crate) names: &'a dyn Fn(&str) -> bool,
 }
 
 impl Refusal<'_> {
     /// Whether Cloud Control refused an operation for the read-only values below its path.
-    pub fn is_about_read_only(self) -> bool {
+    pub(crate) fn is_about_read_only(self) -> bool {
         self.message.contains("readOnlyProperties")
     }
 
@@ -125,7 +125,7 @@ struct Search<'a> {
 }
 
 /// Adds the removals to a patch that is otherwise complete.
-pub fn remove(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
     let Some(refusal) = merge.options.refusal else { return Ok(()) };
     let (resource, object, view) = (merge.resource(), merge.object(), &merge.read);
 

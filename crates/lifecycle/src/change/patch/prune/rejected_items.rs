@@ -17,12 +17,12 @@ fn is_rejected(row: &Row, item: &Json) -> bool {
 }
 
 /// Whether any list of the type has a row with this item.
-pub fn has(resource: Resource, item: &str) -> bool {
+pub(crate) fn has(resource: Resource, item: &str) -> bool {
     lists(resource).any(|(row, _)| is_rejected(row, &item.into()))
 }
 
 /// Keeps those items of the read from stopping the update. AWS adds them again.
-pub fn exempt(merge: &Merge<'_>, draft: &mut Draft) {
+pub(crate) fn exempt(merge: &Merge<'_>, draft: &mut Draft) {
     for (row, pointer) in lists(merge.resource()) {
         let Some(items) = merge.read.model.pointer(&pointer).and_then(Json::as_array) else { continue };
         let is_exempt = |at: &Segment| matches!(at, Segment::Index(at) if items.get(*at).is_some_and(|item| is_rejected(row, item)));
@@ -33,7 +33,7 @@ pub fn exempt(merge: &Merge<'_>, draft: &mut Draft) {
 }
 
 /// Adds the removals to a patch that is otherwise complete.
-pub fn remove(merge: &Merge<'_>, draft: &mut Draft) {
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) {
     let (patch, model) = (&mut draft.patch, merge.read.model);
     for (row, pointer) in lists(merge.resource()) {
         let Some(patched) = patch.applied_to(model) else { return };

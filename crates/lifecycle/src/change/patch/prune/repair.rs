@@ -41,12 +41,12 @@ use crate::model::updates::{self, EXCLUDED, REJECTED_EMPTY, Row};
 use crate::state::masks;
 
 /// Adds the removals to a patch that is otherwise complete.
-pub fn remove(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
     remove_invalid_values(&mut draft.patch, merge.resource_type, merge.update(&merge.read), merge.options.schema)
 }
 
 /// [`remove`] without a merge, for the foreign entries of a shared list.
-pub fn remove_invalid_values(
+pub(crate) fn remove_invalid_values(
     patch: &mut Patch,
     resource_type: ResourceType,
     update: Update<'_>,

@@ -58,7 +58,7 @@ struct Search<'a> {
 }
 
 /// Adds the removals to a patch that applies the program's changes, and notes the objects that those change.
-pub fn remove(merge: &Merge<'_>, draft: &mut Draft) {
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) {
     let (object, view) = (merge.object(), &merge.unmasked);
 
     // Most updates change only top-level scalars and tags, beside which nothing goes.

@@ -109,7 +109,7 @@ fn verdict(
 }
 
 /// Whether the program adds, changes or removes the value at `target`.
-pub fn changes(target: &Target, update: Update<'_>) -> bool {
+pub(crate) fn changes(target: &Target, update: Update<'_>) -> bool {
     match (lookup(update.old.unwrap_or(&Map::new()), &target.path), lookup(update.new, &target.path)) {
         (Some(old), Some(new)) => !is_equivalent(old, new, target.place),
         (old, new) => old.is_some() != new.is_some(),

@@ -14,16 +14,16 @@ use crate::state::stored::StoredState;
 use crate::state::write_only::is_all_write_only;
 
 /// The stored inputs that the mark `__unsent` would send without `ignoreChanges`.
-pub struct Restored {
+pub(crate) struct Restored {
     /// No path enters a secret, so they can be printed.
-    pub paths: Vec<PropertyPath>,
+    pub(crate) paths: Vec<PropertyPath>,
     /// Whether there are any, and the program ignores them all.
-    pub are_ignored: bool,
+    pub(crate) are_ignored: bool,
 }
 
 impl Restored {
     /// The write-only inputs, and those at the `masked` paths.
-    pub fn of(
+    pub(crate) fn of(
         resource_type: ResourceType,
         state: &StoredState,
         masked: Vec<PropertyPath>,
@@ -39,7 +39,7 @@ impl Restored {
     }
 
     /// The write-only inputs that an update with other changes omits, because they are ignored.
-    pub fn omitted(
+    pub(crate) fn omitted(
         resource_type: ResourceType,
         state: &StoredState,
         ignore_changes: &IgnoreChanges,

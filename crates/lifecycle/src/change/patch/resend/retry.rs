@@ -18,14 +18,14 @@ use crate::model::marks::Mark;
 use crate::model::place::{Object, Shape, present};
 
 /// The top-level inputs in which the program repeats the edit of a failed update.
-pub struct Retry {
+pub(crate) struct Retry {
     /// Their values before that update. An input that it added is null.
-    pub before: Map,
+    pub(crate) before: Map,
 }
 
 impl Retry {
     /// Returns `None` unless the program changes one of the inputs that the update has `sent`.
-    pub fn of(object: Object, olds: &Map, news: &Map, sent: impl Fn(&str) -> bool) -> Option<Self> {
+    pub(crate) fn of(object: Object, olds: &Map, news: &Map, sent: impl Fn(&str) -> bool) -> Option<Self> {
         let names = olds.keys().chain(news.keys()).filter(|name| sent(name) && differs(object, name, olds, news));
         let before: Map = names.map(|name| (name.clone(), olds.get(name).cloned().unwrap_or(Value::Null))).collect();
         (!before.is_empty()).then_some(Self { before })

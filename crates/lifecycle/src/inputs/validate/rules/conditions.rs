@@ -11,10 +11,10 @@ const MAX_VALUE_CHARS: usize = 48;
 /// An `if` schema and the value that it was decided on.
 #[derive(Clone, Copy)]
 pub(super) struct Condition<'a> {
-    pub instance: &'a Instance<'a>,
-    pub node: Node<'a>,
+    pub(crate) instance: &'a Instance<'a>,
+    pub(crate) node: Node<'a>,
     /// Whether the value matches, so that `then` applies instead of `else`.
-    pub holds: bool,
+    pub(crate) holds: bool,
 }
 
 impl Condition<'_> {
@@ -38,16 +38,16 @@ impl Condition<'_> {
 #[derive(Default)]
 pub(super) struct Description {
     /// As in ` when fifoQueue is not set`.
-    pub when: String,
+    pub(crate) when: String,
     /// The second fix if the conditions only test absent properties, as in `, or set fifoQueue to true`.
-    pub alternative: String,
+    pub(crate) alternative: String,
 }
 
 /// A property that a schema tests.
 pub(in super::super) struct Test<'s> {
-    pub name: &'s str,
+    pub(crate) name: &'s str,
     /// The schema of its value, unless only its presence matters.
-    pub value: Option<Node<'s>>,
+    pub(crate) value: Option<Node<'s>>,
 }
 
 /// Returns the properties that a schema and its arms test, each once.

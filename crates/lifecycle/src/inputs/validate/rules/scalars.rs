@@ -16,8 +16,8 @@ use crate::diagnostics::suggest::closest;
 
 /// A problem with a value, and its fix.
 pub(super) struct Problem {
-    pub what: String,
-    pub fix: String,
+    pub(crate) what: String,
+    pub(crate) fix: String,
 }
 
 impl Problem {

@@ -27,11 +27,11 @@ const MAX_KEYS: usize = 4;
 
 /// The inputs of one application of a rule, apart from the value.
 pub(super) struct Context<'a> {
-    pub rule: &'static str,
-    pub budget: Evaluator,
+    pub(crate) rule: &'static str,
+    pub(crate) budget: Evaluator,
     /// The map whose keys AWS replaces where a string has `${key}`.
-    pub substitutions: Option<&'a Instance<'a>>,
-    pub now: Duration,
+    pub(crate) substitutions: Option<&'a Instance<'a>>,
+    pub(crate) now: Duration,
 }
 
 /// The part of a value that a finding is about.
@@ -45,7 +45,7 @@ enum About {
 #[derive(Clone, Default)]
 pub(super) struct Position<'a> {
     /// It ends at the outermost secret.
-    pub path: Path<'a>,
+    pub(crate) path: Path<'a>,
     is_in_secret: bool,
 }
 
