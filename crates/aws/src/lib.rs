@@ -13,6 +13,10 @@
 //! | `cloud_control` | the implementation of `lifecycle`'s `CloudControl`, with polling, retries and read-back |
 //! | `services` | a few operations of S3, EC2, SSM, Lambda, CloudFormation and others |
 //! | `inventory` | the reads of a discovery |
+#![allow(
+    missing_docs,
+    reason = "an item is public only for the provider's other crates, and has a comment where its name does not suffice"
+)]
 
 mod causes;
 pub mod clock;

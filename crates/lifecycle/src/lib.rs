@@ -16,6 +16,10 @@
 //! | `step`, `records` | what one call of the engine passes to a later one; what the rules need to know of the run |
 //! | `cloud` | the operations of Cloud Control as a trait, and their errors |
 //! | `operations` | Check, Diff, Create, Read, Update and Delete, and the next step after a failure |
+#![allow(
+    missing_docs,
+    reason = "an item is public only for the provider's other crates, and has a comment where its name does not suffice"
+)]
 
 pub mod change;
 pub mod cloud;
