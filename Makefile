@@ -30,7 +30,7 @@ TIER = $(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-
 	$(if $(filter 1,$(TIMES)),--config 'target."cfg(all())".runner="$(CURDIR)/scripts/timed-test.sh"') -- $(if $(FACTS),--include-ignored)
 CARGO_ONLY := --workspace --no-fail-fast --lib --bin pulumi-gen-aws-native --bin cloudcontrol-emulator --test it --test depth
 # With `--workspace`, Cargo would build every crate's `it`. The provider's dev-dependencies keep the features the same.
-PROVIDER_ONLY = --package provider --no-fail-fast --lib --test it $(UNOPTIMIZED)
+PROVIDER_ONLY = $(addprefix --package ,$(if $(filter check-rules,$@),lifecycle,aws lifecycle provider)) --no-fail-fast --lib --test it $(UNOPTIMIZED)
 # Fails if ONLY is set and matches none of the tests that the given arguments of Cargo select.
 require_match = $(if $(ONLY),tests=$$($(TEST) $(QUIET) $(1) --list $(ONLY)) && { grep -q ': test$$' <<<"$$tests" || \
 	{ echo "$@: none of its tests has '$(ONLY)' in its name; see Tiers in docs/dev/testing.md" >&2; exit 1; }; },:)
@@ -64,7 +64,7 @@ GENERATOR = $(TARGET)/$(or $(GENERATOR_PROFILE),debug)/pulumi-gen-aws-native
 # CI jobs often have the name of a stack in the environment variable STACK.
 STACK_FILE = $(if $(filter command,$(origin STACK)),$(STACK))
 # The targets that `make help` lists.
-EVERYDAY := help help-all demo provider build install schema sdk reference live check check-provider test test-slow lint generate accept
+EVERYDAY := help help-all demo provider build install schema sdk reference live check check-rules check-provider test test-slow lint generate accept
 
 ##@ Users
 
@@ -158,10 +158,12 @@ check: generate ## Run the unit and in-process tests, which need only Cargo [ONL
 	@$(call require_match,$(CARGO_ONLY) --)
 	$(TEST) $(QUIET) $(CARGO_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
-# The provider compiles most tables of `cf-schemas/semantics` itself, so a new row there needs no run of the generator.
+# `lifecycle` compiles most tables of `cf-schemas/semantics` itself, so a new row there needs no run of the generator.
 # A row of equality.yaml, sets.yaml or name-limits.yaml takes effect only after `make generate`.
-.PHONY: check-provider
-check-provider: $(if $(wildcard generated/report/.stamp),,generate) ## Run only the provider's part of those, from an unoptimized build that compiles faster [ONLY=NAME]
+.PHONY: check-rules check-provider
+check-rules: ## Run only the tests of the provider's rules in crates/lifecycle, from an unoptimized build that compiles faster [ONLY=NAME]
+check-provider: ## Do the same for all three crates of the provider [ONLY=NAME]
+check-rules check-provider: $(if $(wildcard generated/report/.stamp),,generate)
 	@$(call require_match,$(PROVIDER_ONLY) --)
 	$(TEST) $(QUIET) $(PROVIDER_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
