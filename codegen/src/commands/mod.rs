@@ -7,7 +7,6 @@ mod changes;
 mod check;
 mod compare;
 mod console;
-mod describe;
 mod documentation;
 mod explain;
 mod export;
@@ -27,7 +26,6 @@ mod refresh;
 mod rules;
 mod schemas;
 mod selection;
-mod show;
 mod skips;
 mod stack_export;
 mod stamp;
@@ -134,16 +132,6 @@ enum Command {
     },
     /// Write the JSON Schemas of the files in cf-schemas to docs/schemas
     JsonSchemas,
-    /// Print one resource type: its properties, names, paths and handlers
-    Show {
-        /// CloudFormation type or Pulumi token, for example AWS::S3::Bucket or aws-native:s3:Bucket
-        name: String,
-        #[command(flatten)]
-        input: InputArgs,
-        /// Print the metadata as JSON
-        #[arg(long)]
-        json: bool,
-    },
     /// Explain the name and type of a resource, getter, property, nested type or enum member
     Explain {
         /// Token or CloudFormation type, optionally followed by a property or JSON pointer:
@@ -275,7 +263,6 @@ impl Cli {
             Command::Compare { options } => compare::compare(&workspace, &console, options),
             Command::JsonSchemas => json_schemas::write(&workspace, &console),
             Command::Explain { name, input, json } => explain::explain(&workspace, &console, &input, &name, json),
-            Command::Show { name, input, json } => show::show(&workspace, &console, &input, &name, json),
         };
         done.map(|()| Outcome::Done)
     }

@@ -106,26 +106,6 @@ fn digests_are_tables() {
 }
 
 #[test]
-fn show_finds_types_and_suggests_others() {
-    let checkout = checkout();
-    let show = |name: &str| run(checkout.path(), &["show", name, SOURCE[0], SOURCE[1]]);
-    for name in ["AWS::Some::Thing", "aws-native:some:Thing", "aws::some::thing"] {
-        let (success, out, error) = show(name);
-        assert!(success && out.starts_with("AWS::Some::Thing\naws-native:some:Thing\n"), "{error}");
-    }
-    let (_, out, _) = run(checkout.path(), &["show", "--json", "AWS::Some::Thing", SOURCE[0], SOURCE[1]]);
-    assert_eq!(serde_json::from_str::<Value>(&out).unwrap()["token"], "aws-native:some:Thing");
-    assert_eq!(
-        show("AWS::Some::Idea").2,
-        "error: AWS::Some::Idea was skipped: not provisionable: no create, read, delete handler\n"
-    );
-    assert_eq!(
-        show("thing").2,
-        "error: there is no resource type thing; did you mean AWS::Other::Thing, AWS::Some::Thing?\n"
-    );
-}
-
-#[test]
 fn mistakes_are_explained() {
     let checkout = checkout();
     let check = |arguments: &[&str], message: &str| {
@@ -365,8 +345,7 @@ fn every_command_locates_a_malformed_schema() {
     ] {
         write(&checkout.path().join("schemas/bad.json"), text.as_bytes());
         for (command, succeeds) in [
-            (&["show", "AWS::Bad::Thing"][..], false),
-            (&["explain", "AWS::Bad::Thing"], false),
+            (&["explain", "AWS::Bad::Thing"][..], false),
             (&["export", "schema"], true),
             (&["report", "--against", "base.json"], true),
         ] {

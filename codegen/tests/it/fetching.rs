@@ -131,15 +131,19 @@ fn edited_lock_does_not_reuse_cached_package() {
     checkout::pin(&path, &[("a.json", &checkout::schema("AWS::Some::Thing", "Name"))]);
     let lock_path = path.join("cf-schemas/lock.json");
     let pinned = fs::read_to_string(&lock_path).unwrap();
-    let show = || {
+    let explain = || {
         let mut command = Command::new(checkout::PROGRAM);
-        let output =
-            command.args(["show", "AWS::Some::Thing"]).current_dir(&path).env("PATH", folder.path()).output().unwrap();
+        let output = command
+            .args(["explain", "AWS::Some::Thing"])
+            .current_dir(&path)
+            .env("PATH", folder.path())
+            .output()
+            .unwrap();
         String::from_utf8(output.stderr).unwrap().lines().last().unwrap_or_default().to_owned()
     };
     fake_pip(folder.path(), "some-1.1.whl");
-    show();
-    assert_eq!(show(), "", "the pinned package is cached");
+    explain();
+    assert_eq!(explain(), "", "the pinned package is cached");
     for (from, to, message) in [
         (
             r#""version":"1.0""#,
@@ -164,7 +168,7 @@ fn edited_lock_does_not_reuse_cached_package() {
         assert!(pinned.contains(from), "{from}");
         fs::write(&lock_path, pinned.replace(from, to)).unwrap();
         for _ in 0..2 {
-            let error = show();
+            let error = explain();
             assert!(error.starts_with(message), "{to}: {error}");
             assert!(!path.join("cf-schemas/download/partial").exists(), "{to}");
         }
@@ -172,7 +176,7 @@ fn edited_lock_does_not_reuse_cached_package() {
     // The cache is intact.
     fs::write(&lock_path, &pinned).unwrap();
     fs::remove_file(folder.path().join("python3")).unwrap();
-    assert_eq!(show(), "");
+    assert_eq!(explain(), "");
 }
 
 #[test]

@@ -65,10 +65,6 @@ fn regions_are_merged_in_order() {
     assert_eq!(report, expected);
     let summary = read(checkout.path(), "generated/report/summary.md");
     assert!(summary.contains("\n| AWS::Some::Late | eu-west-1 |\n"), "{summary}");
-    let sources = ["--source", "us-east-1.zip", "--source", "eu-west-1=west.zip"];
-    let show = |name: &str| run(checkout.path(), &[&["show", name], &sources[..]].concat()).1;
-    assert!(show("AWS::Some::Late").contains("only in eu-west-1\n"), "{}", show("AWS::Some::Late"));
-    assert!(show("AWS::Some::Thing").contains("everywhere (2 regions)\n"));
 
     // Reverse the order, then use one source: the merge report is removed.
     assert!(generate(checkout.path(), &["eu-west-1=west.zip", "us-east-1.zip"]).0);
@@ -121,6 +117,6 @@ fn vendor_types_are_added_to_the_pinned_ones() {
     assert_eq!(users(&["--source", "vendor/user.json"]), ["aws-native:datadogiam:User"]);
 
     add("thing.json", &schema("AWS::Some::Thing", "Newer"));
-    let (_, shown, error) = run(checkout.path(), &["show", "AWS::Some::Thing", "--add", "vendor"]);
+    let (_, shown, error) = run(checkout.path(), &["explain", "AWS::Some::Thing", "--add", "vendor"]);
     assert!(shown.contains("newer"), "{shown}{error}");
 }

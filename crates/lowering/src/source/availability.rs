@@ -53,25 +53,9 @@ impl Availability {
         self.offered(cfn_type)?.get(index).copied()
     }
 
-    /// Summarizes a type's regions as `everywhere`, `everywhere but …` or `only in …`, whichever lists the fewest.
-    #[must_use]
-    pub fn describe(&self, cfn_type: &str) -> Option<String> {
-        let offered = self.offered(cfn_type)?;
-        let regions_where = |wanted: bool| {
-            let regions = self.regions.iter().zip(offered).filter(|(_, offered)| **offered == wanted);
-            regions.map(|(region, _)| region.as_str()).collect::<Vec<_>>()
-        };
-        let (available, unavailable) = (regions_where(true), regions_where(false));
-        Some(match (unavailable.len(), available.len()) {
-            (0, _) => format!("everywhere ({} regions)", available.len()),
-            (absent, present) if absent < present => format!("everywhere but {}", unavailable.join(", ")),
-            _ => format!("only in {}", available.join(", ")),
-        })
-    }
-
     /// Adds the regions missing from `table`, with placeholder descriptions, and sorts it by name.
     #[must_use]
-    pub fn complete(&self, mut table: Vec<Region>) -> Vec<Region> {
+    pub(crate) fn complete(&self, mut table: Vec<Region>) -> Vec<Region> {
         for name in self.undescribed(&table) {
             table.push(Region { description: format!("Region {name}"), name });
         }
@@ -81,7 +65,7 @@ impl Availability {
 
     /// The regions that are not in `table`.
     #[must_use]
-    pub fn undescribed(&self, table: &[Region]) -> Vec<String> {
+    pub(crate) fn undescribed(&self, table: &[Region]) -> Vec<String> {
         let known: BTreeSet<&str> = table.iter().map(|region| region.name.as_str()).collect();
         self.regions.iter().filter(|region| !known.contains(region.as_str())).cloned().collect()
     }
@@ -121,19 +105,6 @@ mod tests {
         check("Y", "b-c-1", Some(true));
         check("Y", "c-d-1", None);
         check("Z", "a-b-1", None);
-    }
-
-    #[test]
-    fn description_uses_shorter_list() {
-        let some = availability(&[("a", &["X", "Y", "Z"]), ("b", &["X", "Y"]), ("c", &["X", "Y"]), ("d", &["X"])]);
-        let check = |cfn_type: &str, expected: Option<&str>| {
-            assert_eq!(some.describe(cfn_type).as_deref(), expected, "{cfn_type}");
-        };
-        check("X", Some("everywhere (4 regions)"));
-        check("Y", Some("everywhere but d"));
-        check("Z", Some("only in a"));
-        check("W", None);
-        assert_eq!(Availability::default().describe("X"), None);
     }
 
     #[test]
