@@ -72,25 +72,58 @@ fn time(text: &str) -> Option<DateTime> {
 
 /// The address, and the length of its prefix if it is a block.
 fn address(text: &str) -> Option<(Ipv6Addr, Option<&str>)> {
-    let (address, bits) = text.split_once('/').map_or((text, None), |(address, bits)| (address, Some(bits)));
-    let parsed = || long_form(address).or_else(|| address.parse().ok());
-    address.contains(':').then(parsed).flatten().map(|address| (address, bits))
+    // A colon follows at most four digits, which rules out most strings cheaply.
+    text.bytes().take(5).find(|byte| *byte == b':')?;
+    let end = text.bytes().position(|byte| byte == b'/');
+    let (address, bits) = end.map_or((text, None), |end| (&text[..end], Some(&text[end + 1..])));
+    Some((groups(address.as_bytes()).or_else(|| address.parse().ok())?, bits))
 }
 
-/// Reads eight groups of four digits faster than the standard parser. WAF returns thousands of addresses in that form.
-fn long_form(address: &str) -> Option<Ipv6Addr> {
-    const LENGTH: usize = 39;
-    let mut characters = <&[u8; LENGTH]>::try_from(address.as_bytes()).ok()?.iter().enumerate();
-    let bits = characters.try_fold(0, |bits: u128, (index, character)| match index % 5 {
-        4 => (*character == b':').then_some(bits),
-        _ => Some(bits << 4 | u128::from(char::from(*character).to_digit(16)?)),
-    });
-    bits.map(Ipv6Addr::from_bits)
+/// Reads an address without an IPv4 part. The standard parser tries IPv4 at every group, and WAF returns thousands.
+fn groups(address: &[u8]) -> Option<Ipv6Addr> {
+    let (mut groups, mut count, mut digits, mut gap) = ([0_u16; 8], 0, 0, None);
+    for byte in address {
+        match (*byte, digits) {
+            (b':', 1..) => (count, digits) = (count + 1, 0),
+            (b':', 0) if count > 0 && gap.is_none() => gap = Some(count),
+            (_, ..4) => {
+                let group = groups.get_mut(count)?;
+                *group = *group << 4 | char::from(*byte).to_digit(16)? as u16;
+                digits += 1;
+            }
+            _ => return None,
+        }
+    }
+    let count = count + usize::from(digits > 0);
+    let is_complete = digits > 0 || gap == Some(count);
+    match gap {
+        None if count == 8 && is_complete => {}
+        Some(gap) if count < 8 && is_complete => groups[gap..].rotate_right(8 - count),
+        _ => return None,
+    }
+    Some(groups.into())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn groups_are_read_as_by_the_standard_parser() {
+        const PIECES: [&str; 6] = [":", "1:", "0Fa0:2:3:", "b", "12345", "g"];
+        let mut valid = 0;
+        for length in 0..=7 {
+            for number in 0..PIECES.len().pow(length) {
+                let text: String =
+                    (0..length).map(|place| PIECES[number / PIECES.len().pow(place) % PIECES.len()]).collect();
+                let expected = text.parse().ok();
+                assert_eq!(address(&text), expected.map(|address| (address, None)), "{text}");
+                assert!(text.starts_with("::") || groups(text.as_bytes()) == expected, "{text}");
+                valid += usize::from(expected.is_some());
+            }
+        }
+        assert!(valid > 100, "{valid}");
+    }
 
     #[test]
     fn timestamps_and_addresses_are_normalized() {

@@ -231,10 +231,9 @@ impl Cursor {
         let Some(node) = self.marks.nodes.get(self.node as usize) else {
             return Self { level, is_address: false, ..self };
         };
-        let child = match node.named.binary_search_by(|(name, _)| (*name).cmp(segment)) {
-            Ok(index) => node.named[index].1,
-            Err(_) => node.any.unwrap_or(NO_NODE),
-        };
+        // A node has few children, and most comparisons end at the length.
+        let named = node.named.iter().find(|(name, _)| *name == segment);
+        let child = named.map(|(_, child)| *child).or(node.any).unwrap_or(NO_NODE);
         let here = self.marks.nodes.get(child as usize).map_or(0, |node| node.here);
         Self { node: child, covered: self.covered | (here & INHERITED), level, is_address: false, ..self }
     }

@@ -1,8 +1,8 @@
 //! The targets of `make bench`. A miss fails the command.
 //!
-//! They apply to the build of `make dist`. That of `make provider` misses those for the size, for Check and for a few
-//! large resources. An empty call already takes half of Check's time, and link-time optimization, which closes the gap,
-//! would double the time of that build to save 0.03 s in 1,000 Checks.
+//! They apply to the build of `make dist`, and those for large resources also to that of `make provider`, which misses those
+//! for the size and for Check. An empty call already takes half of Check's time, and link-time optimization, which closes the
+//! gap, would double the time of that build to save 0.03 s in 1,000 Checks.
 //!
 //! Each round measures both sides in turn, and a ratio averages the rounds without the lowest and the highest. The chains
 //! and the rate limit run once, and so do the 10,000 lifecycles, at the same time as ten successive runs of 1,000.
@@ -63,10 +63,9 @@ pub(crate) const MAX_COSTLY_RATIO: f64 = 3.0;
 /// The kinds of large resources that no plain change brings under [`MAX_LARGE_RATIO`].
 pub(crate) const COSTLY_KINDS: [&str; 2] = [
     // Check's validation of an edited definition alone costs 70% of the Go provider's whole deployment, and lets the
-    // preview find mistakes. A cache of the documents' digests would leave a ratio near 2.
+    // preview find mistakes.
     "state-machine",
-    // Each pass parses every address. A faster parser would leave a ratio near 2, and
-    // docs/decisions/0027-no-aligned-tree.md rejects sharing pairings between passes.
+    // Each pass parses every address, and docs/decisions/0027-no-aligned-tree.md rejects sharing pairings between passes.
     "ipv6-set",
 ];
 

@@ -1,5 +1,6 @@
 //! Hashes a JSON text without building its tree, so that long documents are cheap to tell apart.
 
+use std::cell::RefCell;
 use std::fmt;
 
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
@@ -10,12 +11,26 @@ use crate::compare::matching::hash_of;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Digest(u64);
 
+thread_local! {
+    /// The last digests by the hash of their text, newest first. One RPC compares the same few documents a dozen times.
+    static RECENT: RefCell<[(u64, Option<Digest>); 4]> = const { RefCell::new([(0, None); 4]) };
+}
+
 impl Digest {
     /// Returns `None` unless the text is a JSON object or array.
     pub(super) fn of(text: &str) -> Option<Self> {
         let text = text.trim();
-        // The parser limits its own recursion.
-        text.starts_with(['{', '[']).then(|| serde_json::from_str(text).ok()).flatten()
+        let key = text.starts_with(['{', '[']).then(|| hash_of(text))?;
+        RECENT.with_borrow_mut(|recent| {
+            if let Some((_, digest)) = recent.iter().find(|(known, _)| *known == key) {
+                return *digest;
+            }
+            // The parser limits its own recursion.
+            let digest = serde_json::from_str(text).ok();
+            recent.rotate_right(1);
+            recent[0] = (key, digest);
+            digest
+        })
     }
 }
 

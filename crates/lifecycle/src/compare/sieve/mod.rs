@@ -98,6 +98,9 @@ impl<'a> Sieve<'a> {
     fn equal(&self, spelling: Spelling) -> &[(u64, usize)] {
         let hash = hash_of(spelling);
         let rest = &self.by_spelling[self.by_spelling.partition_point(|(other, _)| *other < hash)..];
+        // Most spellings are unique, and need no second search.
+        let is_shared = rest.get(1).is_some_and(|(other, _)| *other == hash);
+        let rest = if is_shared { rest } else { &rest[..rest.len().min(1)] };
         &rest[..rest.partition_point(|(other, _)| *other == hash)]
     }
 

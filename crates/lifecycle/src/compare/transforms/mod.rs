@@ -18,10 +18,11 @@ pub mod split;
 mod unknowns;
 
 use std::cell::{OnceCell, RefCell};
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::rc::Rc;
 
+use foldhash::HashMap;
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 

@@ -29,7 +29,7 @@ impl<'e> Alternative<'e> {
 
     /// Returns the expression's spelling of a property name. Some rules write `KmsKeyId` for `KMSKeyId`.
     pub(crate) fn spelling(&self, name: &str) -> Option<&str> {
-        if name.chars().all(is_name_char) {
+        if name.bytes().all(|byte| byte.is_ascii_alphanumeric()) || name.chars().all(is_name_char) {
             return closest(name, self.words.iter().map(String::as_str).filter(|word| word.eq_ignore_ascii_case(name)));
         }
 

@@ -1,7 +1,6 @@
 //! Indexes the unknowns in the inputs in one pass.
 
-use std::collections::HashMap;
-
+use foldhash::HashMap;
 use value::{Map, Value};
 
 /// The properties that contain unknowns, by the address of their object.

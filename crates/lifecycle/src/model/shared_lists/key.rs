@@ -136,10 +136,17 @@ impl SharedList {
     }
 
     fn part<'v>(&self, entry: &'v Value, path: &str) -> Cow<'v, str> {
-        let mut values = Vec::new();
-        visit_leaves(entry, false, path, &mut |value, _| values.extend(text(value).map(canonical)));
-        values.sort_unstable();
-        let part = if values.len() > 1 { values.join("\n").into() } else { values.pop().unwrap_or_default() };
+        // Most paths have one value, which needs no vector.
+        let (mut part, mut others) = (None, Vec::new());
+        visit_leaves(entry, false, path, &mut |value, _| {
+            others.extend(text(value).and_then(|text| part.replace(canonical(text))));
+        });
+        let mut part = part.unwrap_or_default();
+        if !others.is_empty() {
+            others.push(part);
+            others.sort_unstable();
+            part = others.join("\n").into();
+        }
         if self.caseless.contains(&path) { part.to_lowercase().into() } else { part }
     }
 }
@@ -158,7 +165,8 @@ fn visit_leaves<'v>(value: &'v Value, is_in_secret: bool, path: &str, visit: &mu
         return visit(value, is_secret);
     }
 
-    let (name, rest) = path.split_once('/').unwrap_or((path, ""));
+    let (name, rest) =
+        path.bytes().position(|byte| byte == b'/').map_or((path, ""), |end| (&path[..end], &path[end + 1..]));
     match value {
         _ if name == "." => visit_leaves(value, is_secret, rest, visit),
         Value::Array(items) if name == "*" => items.iter().for_each(|item| visit_leaves(item, is_secret, rest, visit)),
@@ -174,6 +182,10 @@ fn visit_leaves<'v>(value: &'v Value, is_in_secret: bool, path: &str, visit: &mu
 fn text(value: &Value) -> Option<Cow<'_, str>> {
     match value.unsecret() {
         Value::String(text) => (!text.is_empty()).then(|| text.into()),
+        // A port prints faster as an integer.
+        Value::Number(number) if f64::from(*number as u16).to_bits() == number.to_bits() => {
+            Some((*number as u16).to_string().into())
+        }
         Value::Number(number) => Some(number.to_string().into()),
         Value::Unknown(_) => Some("[unknown]".into()),
         _ => None,
@@ -182,7 +194,7 @@ fn text(value: &Value) -> Option<Cow<'_, str>> {
 
 /// What a part's spelling in the program has in common with AWS's.
 fn canonical(text: Cow<'_, str>) -> Cow<'_, str> {
-    let may_be_address_or_url = text.contains(['.', ':']);
+    let may_be_address_or_url = text.bytes().any(|byte| matches!(byte, b'.' | b':'));
     may_be_address_or_url.then(|| network(&text).or_else(|| masked_url(&text))).flatten().map_or(text, Cow::Owned)
 }
 
