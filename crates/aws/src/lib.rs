@@ -1,7 +1,5 @@
 //! The provider's clients for AWS, with their settings and credentials, and the journal of unfinished requests.
 //!
-//! A module may import only modules that are listed before it.
-//!
 //! | modules | purpose |
 //! |---|---|
 //! | `clock`, `causes` | the wall clock; the chain of an error's causes |

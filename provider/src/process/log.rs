@@ -12,7 +12,8 @@ use tracing_subscriber::fmt::writer::EitherWriter;
 use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::util::SubscriberInitExt as _;
 
-const LOGGED_CRATES: [&str; 3] = ["provider", "protocol", "pulumi_resource_aws_native"];
+/// The prefixes of the logged targets. A bare `aws` would also match the SDK's crates.
+const LOGGED_CRATES: [&str; 5] = ["aws::", "lifecycle::", "provider", "protocol", "pulumi_resource_aws_native"];
 
 static USES_STDOUT: AtomicBool = AtomicBool::new(false);
 
@@ -46,5 +47,19 @@ fn level(verbosity: u8) -> LevelFilter {
         1..=3 => LevelFilter::INFO,
         4..=8 => LevelFilter::DEBUG,
         9.. => LevelFilter::TRACE,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tracing::Level;
+
+    #[test]
+    fn our_crates_are_logged_and_the_sdk_is_not() {
+        let _guard = tracing::subscriber::set_default(super::subscriber(9, std::io::sink));
+        assert!(tracing::enabled!(target: "aws::cloud_control", Level::TRACE));
+        assert!(tracing::enabled!(target: "lifecycle::operations", Level::TRACE));
+        assert!(!tracing::enabled!(target: "aws_smithy_runtime::client", Level::ERROR));
+        assert!(!tracing::enabled!(target: "aws_sdk_cloudcontrol", Level::ERROR));
     }
 }

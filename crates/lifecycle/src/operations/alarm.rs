@@ -12,8 +12,7 @@
 
 use value::{Map, Value};
 
-use super::advice;
-use crate::Lifecycle;
+use super::{Lifecycle, advice};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::requests::{ChangeKind, DiffRequest, DiffResult};
 use crate::model::shared_lists::{self, SharedList};

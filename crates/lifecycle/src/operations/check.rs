@@ -3,8 +3,7 @@
 
 use value::Map;
 
-use super::default_tags;
-use crate::Lifecycle;
+use super::{Lifecycle, default_tags};
 use crate::diagnostics::regions;
 use crate::inputs::autoname::{Naming, former, nested};
 use crate::inputs::python_keys;

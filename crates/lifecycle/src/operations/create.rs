@@ -9,8 +9,7 @@ use metadata::view::Operation;
 use value::Map;
 
 use super::unreadable::ReadFallback;
-use super::{operation, unconvertible};
-use crate::Lifecycle;
+use super::{Lifecycle, operation, unconvertible};
 use crate::change::predict;
 use crate::cloud::receipt::Receipt;
 use crate::cloud::{CloudControl, CloudErrorKind, CreateFailure, Created};

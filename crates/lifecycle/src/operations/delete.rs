@@ -3,8 +3,7 @@
 use metadata::view::Operation;
 use value::Map;
 
-use super::operation;
-use crate::Lifecycle;
+use super::{Lifecycle, operation};
 use crate::cloud::receipt::RecordedCreate;
 use crate::cloud::{CloudControl, CloudError};
 use crate::model::requests::{DeleteRequest, Failure};

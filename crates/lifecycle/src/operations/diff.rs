@@ -6,9 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use metadata::view::Resource;
 use value::{PropertyPath, Value};
 
-use super::order;
 use super::sides::Sides;
-use crate::Lifecycle;
+use super::{Lifecycle, order};
 use crate::change::obstacles;
 use crate::change::patch::{self, Decision, Intent};
 use crate::change::plan::Plan;

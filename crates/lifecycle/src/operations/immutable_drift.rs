@@ -7,7 +7,7 @@
 
 use value::Map;
 
-use crate::Lifecycle;
+use super::Lifecycle;
 use crate::change::plan::ignore;
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::requests::DiffRequest;

@@ -7,8 +7,8 @@
 
 use value::Urn;
 
+use super::Lifecycle;
 use super::advice::unfinished;
-use crate::Lifecycle;
 use crate::change::plan::Plan;
 use crate::cloud::CloudError;
 use crate::state::stored::StoredState;

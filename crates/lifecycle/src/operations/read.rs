@@ -5,8 +5,7 @@ use value::{Map, Urn};
 
 use super::failed_write::{after_request, has_unfinished_update};
 use super::unreadable::ReadFallback;
-use super::{operation, unconvertible};
-use crate::Lifecycle;
+use super::{Lifecycle, operation, unconvertible};
 use crate::cloud;
 use crate::cloud::classify::ErrorClass;
 use crate::cloud::ending::{Cause, Ending};

@@ -20,7 +20,7 @@ use super::converge::{Calls, UpdateOutcome};
 use super::second_attempt::converge_or_omit;
 use super::sides::Sides;
 use super::unreadable::ReadFallback;
-use super::{failed_write, operation, order, unconvertible};
+use super::{Lifecycle, failed_write, operation, order, unconvertible};
 use crate::change::patch::verify::PatchError;
 use crate::change::patch::{self, Decision, Intent, Preserved, Refusal, Restored, Retry, Stop};
 use crate::change::plan::{Plan, ignore};
@@ -43,7 +43,7 @@ use crate::operations::advice;
 use crate::state::stored::{Creation, StoredState, Write};
 use crate::state::unapplied::Unapplied;
 use crate::state::{self, checkpoint, unlisted};
-use crate::{Lifecycle, state_keys};
+use crate::state_keys;
 
 impl Lifecycle<'_> {
     /// Updates the resource, or previews its outputs.

@@ -32,7 +32,11 @@ fn newer_format_is_rejected() {
 
 #[test]
 fn artifact_of_the_first_1_85_1000_opens() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/states/release-1.85.1000-first/ubx/store");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .ancestors()
+        .nth(2)
+        .unwrap()
+        .join("tests/states/release-1.85.1000-first/ubx/store");
     let folder = fs::read_dir(root.join("artifacts")).unwrap().next().unwrap().unwrap().path();
     let artifact = Store::new(&root).unwrap().load(Url::from_file_path(folder).unwrap().as_str()).unwrap();
     let secrets = encryption::decrypt("a passphrase for the demo", &artifact.files[SECRETS_FILE]);

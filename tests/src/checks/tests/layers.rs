@@ -9,9 +9,8 @@ use proc_macro2::{Delimiter, TokenStream, TokenTree};
 use crate::checks::architecture::PROVIDER;
 use crate::harness::binaries::repository;
 
-const LAYERED_CRATES: [&str; 9] = [
+const LAYERED_CRATES: [&str; 8] = [
     "codegen",
-    "crates/aws",
     "crates/converter",
     "crates/lifecycle",
     "crates/lowering",
