@@ -7,7 +7,9 @@ use anyhow::{Context, Result, bail};
 /// The repository's root folder.
 #[must_use]
 pub fn repository() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().map(Path::to_path_buf).unwrap_or_default()
+    // The crate `demo`, which is one level deeper, also compiles this file.
+    let mut folders = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
+    folders.find(|folder| folder.ends_with("tests")).and_then(Path::parent).map(Path::to_path_buf).unwrap_or_default()
 }
 
 /// Finds a built workspace executable. The error explains how to build it.
