@@ -21,7 +21,7 @@ fn the_package_schema_has_every_key_that_the_provider_reads() {
     let package: Value = serde_json::from_slice(&zstd::decode_all(generated::PACKAGE_SCHEMA_ZST).unwrap()).unwrap();
     let names = |object: &Value| object.as_object().unwrap().keys().cloned().collect::<Vec<_>>();
     for settings in [&package["config"]["variables"], &package["provider"]["inputProperties"]] {
-        assert_eq!(names(settings), KEYS);
+        assert_eq!(names(settings), KEYS, "sort KEYS, and run `make generate` after a new setting");
         let properties = |key: &str| {
             let reference = settings[key].get("items").unwrap_or(&settings[key])["$ref"].as_str().unwrap();
             names(&package["types"][reference.trim_start_matches("#/types/")]["properties"])
