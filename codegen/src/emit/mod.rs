@@ -47,7 +47,7 @@ pub struct Input<'a> {
     pub skips: &'a [Skip],
     /// Findings for maintainers.
     pub report: &'a Report,
-    /// Files that are already rendered, such as the change report; see [`report::changes`].
+    /// Files that are already rendered, such as the change report; see [`report::review`].
     pub changes: &'a [OutputFile],
     /// Whether to emit the typed modules.
     pub types: bool,

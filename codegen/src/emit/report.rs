@@ -60,7 +60,7 @@ pub(crate) fn emit(report: &Report, skips: &[Skip]) -> Result<Vec<OutputFile>, E
     Ok(files)
 }
 
-/// Like [`changes`], for a review that may include behavior changes.
+/// Renders `report/changes.*`. `None` means that there is no baseline.
 ///
 /// # Errors
 ///

@@ -30,9 +30,9 @@ impl Lifecycle<'_> {
     /// The note for a refresh that has read `live`. `program` is the engine's copy of the inputs, because the state's
     /// keeps imported values.
     pub(super) fn drift_note(self, id: &str, state: &StoredState, program: &Map, live: &Map) -> Option<Value> {
-        let records = self.run_id()?;
+        let run = self.run_id()?;
         self.announce_items(id, program, live);
-        state.note(&state.unaccepted(program, live, None), &records)
+        state.note(&state.unaccepted(program, live, None), &run)
     }
 
     pub(super) fn has_drift_note(self, olds: &Map) -> bool {
