@@ -16,9 +16,10 @@ const DEPTH: usize = 100_000;
 
 #[tokio::test]
 async fn unreachable_endpoint() {
-    let free = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
-    let address = free.local_addr().unwrap().to_string();
-    drop(free);
+    // A socket that does not listen refuses connections, and keeps another test's server from taking the port.
+    let closed = tokio::net::TcpSocket::new_v4().unwrap();
+    closed.bind(([127, 0, 0, 1], 0).into()).unwrap();
+    let address = closed.local_addr().unwrap().to_string();
     let mut provider = configured(&format!("http://{address}")).await;
     let before = Instant::now();
     for (call, status) in Calls::of(BUCKET, "b").cloud_errors(&mut provider.client).await {
