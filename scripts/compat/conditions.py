@@ -10,10 +10,9 @@ from collections.abc import Callable
 from functools import cache
 from typing import Any
 
+import yaml
 from resource_types import ROOT, ResourceType, names
 from rules import ABSENT, Condition, Difference, Json
-
-import yaml
 
 SIGNATURE = "4dabf18193072939515e22adb298388d"
 # The part of a field that precedes the property's path.

@@ -27,10 +27,9 @@ import desired_states
 import engine
 import live_models
 import wire
+import yaml
 from edits.documents import Json
 from engine import State
-
-import yaml
 
 SAMPLE_PAIRS = 350
 CONSENTED = "replaced with a consent"

@@ -8,12 +8,11 @@ from pathlib import Path
 from typing import Any
 
 import sample_values
+import yaml
 from ministack.core import responses
 from ministack.services import cloudformation
 from ministack.services.cloudformation import engine, language_extensions
 from sample_values import ACCOUNT, REGION, text
-
-import yaml
 
 STACK_NAME = "corpus"
 STACK_ID = f"arn:aws:cloudformation:{REGION}:{ACCOUNT}:stack/{STACK_NAME}/11111111-2222-4333-8444-555555555555"

@@ -3,10 +3,9 @@
 import json
 from typing import Any
 
+import yaml
 from sandbox import CommandFailed, Emulator, Sandbox
 from takeover import Violation
-
-import yaml
 
 FIXED = ("createOnlyProperties", "conditionalCreateOnlyProperties", "readOnlyProperties", "writeOnlyProperties")
 STRING, MAP, LIST = (f"tag:yaml.org,2002:{name}" for name in ("str", "map", "seq"))

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import bind
+import yaml
 from compare import Facts
 from corpus import Case, Failure, cause_of, from_rank, in_sample_order
 from deploy import first_error, has_custom_resources
@@ -20,8 +21,6 @@ from physical_ids import opaque_id, physical_id
 from sample_values import text
 from sandbox import CommandFailed, Emulator, Sandbox, configuration
 from yaml_nodes import compose, field, mappings, node
-
-import yaml
 
 PARENT_NAME = "parent"
 TAGS = {"team": "payments", "cost-center": "42"}

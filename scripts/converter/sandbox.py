@@ -13,12 +13,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+import yaml
 from corpus import TOOLS
 from evaluator import STACK_ID, STACK_NAME, Template
 from sample_values import ACCOUNT, REGION
 from secret_server import SecretServer, secret_server
-
-import yaml
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 import pulumi_env

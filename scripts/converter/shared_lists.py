@@ -17,6 +17,7 @@ from typing import Any
 import bind
 import corpus
 import sample_values
+import yaml
 from adoption import EMULATOR_FLAGS
 from corpus import Case, Failure, cause_of
 from deploy import first_error
@@ -25,8 +26,6 @@ from expected_failures import ExpectedFailures
 from sandbox import CommandFailed, Emulator, Sandbox, configuration, emulator
 from takeover import Violation
 from yaml_nodes import compose, field, mappings, node
-
-import yaml
 
 MARKER = "added-by-the-edit"
 UP = ("up", "--yes", "--skip-preview", "--suppress-progress")

@@ -306,8 +306,7 @@ impl Run {
         Ok(files?)
     }
 
-    /// Returns the version-controlled files that are maintained even without `accept`. Their paths must be allowed in
-    /// [`super::swap`].
+    /// Returns the version-controlled files that are maintained even without `accept`.
     pub fn committed(&self, workspace: &Workspace) -> Result<Vec<OutputFile>> {
         let mut files = Vec::from_iter(manifest::manifest(workspace, &self.output.resources)?);
         files.extend(unsupported_types::table(workspace, &self.output.skips)?);
