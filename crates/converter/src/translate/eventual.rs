@@ -187,7 +187,7 @@ impl<'s> Sources<'s> {
             ExprKind::Ref(_) | ExprKind::ImportValue(_) => true,
             ExprKind::Pseudo(pseudo) => super::settings::function(*pseudo).is_some(),
             ExprKind::Attribute(name, attribute) => {
-                self.types.get(name.as_str()).is_some_and(|type_name| is_own_identifier(type_name, attribute))
+                self.types.get(name.as_str()).is_some_and(|type_name| is_identifier(type_name, attribute))
             }
             ExprKind::Parameter(name) => self.conditions.filled.contains(name.as_str()),
             ExprKind::Concat(parts) => parts.iter().any(|part| self.is_never_empty(part)),
@@ -197,11 +197,12 @@ impl<'s> Sources<'s> {
     }
 }
 
-/// Whether the attribute identifies the resource itself, as `GroupId` does a `SecurityGroup`. AWS may return `""` for the
-/// id or ARN of something else.
-fn is_own_identifier(type_name: &str, attribute: &str) -> bool {
-    let owner = attribute.strip_suffix("Arn").or_else(|| attribute.strip_suffix("Id"));
-    owner.is_some_and(|owner| type_name.to_lowercase().ends_with(&owner.to_lowercase()))
+/// Whether the attribute identifies the resource itself, as `GroupId` does a `SecurityGroup`, or something that it requires,
+/// as `VpcId` does for a `Subnet`. AWS may return `""` for the id or ARN of anything else.
+fn is_identifier(type_name: &str, attribute: &str) -> bool {
+    let Some(owner) = attribute.strip_suffix("Arn").or_else(|| attribute.strip_suffix("Id")) else { return false };
+    let property = generated::resource_by_cfn(type_name).and_then(|it| it.properties().get_cfn(attribute));
+    type_name.to_lowercase().ends_with(&owner.to_lowercase()) || property.is_some_and(|it| it.input() && it.required())
 }
 
 fn highest(value: &Expr, classify: &dyn Fn(&ExprKind) -> Option<Eventual>) -> Option<Eventual> {

@@ -2,7 +2,8 @@
 
 use super::*;
 
-const SETTING: &str = "Setting: {Type: 'AWS::SSM::Parameter', Properties: {Type: String, Value: prod}}, Nat: {Type: 'AWS::EC2::NatGateway'}";
+const SETTING: &str = "Setting: {Type: 'AWS::SSM::Parameter', Properties: {Type: String, Value: prod}}, Nat: {Type: 'AWS::EC2::NatGateway'}, \
+    Subnet: {Type: 'AWS::EC2::Subnet', Properties: {VpcId: vpc-1}}";
 const IS_PROD: &str = "!Equals [!Ref Mode, prod]";
 const HAS_MODE: &str = "!Not [!Equals [!Ref Mode, '']]";
 const CONDITIONAL: &str = "Queue: {Type: 'AWS::SQS::Queue', Condition: Holds}";
@@ -57,6 +58,8 @@ fn test_for_an_empty_value_is_folded_only_if_no_instance_can_pass_one() {
     let child = child("c.yaml", HAS_MODE, CONDITIONAL);
     assert_has(&component(&["!Ref Setting", "fixed", "!Sub 'a${Setting.Value}'"], &child), &["holds = true"]);
     assert_has(&component(&["!GetAtt Nat.NatGatewayId"], &child), &["holds = true"]);
+    assert_has(&component(&["!GetAtt Subnet.VpcId"], &child), &["holds = true"]);
+    assert_has(&component(&["!GetAtt Subnet.OutpostArn"], &child), &[STOP]);
     assert_has(&component(&["!GetAtt Nat.RouteTableId"], &child), &[STOP]);
     assert_has(&component(&["!Ref Setting", "''"], &child), &[STOP]);
     assert_has(&component(&["!GetAtt Setting.Value"], &child), &[STOP]);
