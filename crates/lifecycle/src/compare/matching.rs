@@ -45,23 +45,25 @@ pub(super) fn pair_within(first: &[&Value], second: &[&Value], search: &Search<'
     }
 
     let mut partners = vec![None; first.len()];
-    let mut free: HashMap<u64, Vec<usize>> = HashMap::with_capacity(second.len());
-    for (index, item) in second.iter().enumerate().rev().filter(|(_, item)| known(item)) {
-        free.entry(hash(item)).or_default().push(index);
+    // The first free element of each hash, and for each element the next one. A vector per hash would double the cache
+    // misses, which dominate the cost of a long list in another order.
+    let mut free: HashMap<u64, Option<usize>> = HashMap::with_capacity(second.len());
+    let mut next = vec![None; second.len()];
+    let mut is_free = Vec::from_iter(second.iter().map(known));
+    for (index, item) in second.iter().enumerate().rev().filter(|(index, _)| is_free[*index]) {
+        next[index] = free.insert(hash(item), Some(index)).flatten();
     }
     for (own, (partner, item)) in partners.iter_mut().zip(first).enumerate() {
-        let candidates = free.get_mut(&hash(item));
-        if let Some(candidates) = candidates
-            && let Some(index) = candidates.pop_if(|index| eq(own, *index))
+        if let Some(candidate) = free.get_mut(&hash(item))
+            && let Some(index) = candidate.filter(|index| eq(own, *index))
         {
-            *partner = Some(index);
+            (*partner, *candidate, is_free[index]) = (Some(index), next[index], false);
         }
     }
 
     let mut left: Vec<usize> =
         (0..first.len()).filter(|index| partners[*index].is_none() && known(&first[*index])).collect();
-    let mut right: Vec<usize> = free.into_values().flatten().collect();
-    right.sort_unstable();
+    let mut right: Vec<usize> = (0..second.len()).filter(|index| is_free[*index]).collect();
     if left.is_empty() || right.is_empty() {
         return partners;
     }

@@ -3,6 +3,7 @@
 mod digest;
 
 use std::borrow::Cow;
+use std::cell::RefCell;
 
 use serde_json::Value as Json;
 use value::Value;
@@ -23,12 +24,29 @@ pub(crate) fn equivalent(one: &Value, other: &Value, against: Against) -> bool {
         && (against == Against::Live(Hidden::Assumed) || have_same_keys(&one, &other))
 }
 
+thread_local! {
+    /// The last pairs of texts with the same tree. An update compares the old and the new input with their reads many times.
+    static PROVEN: RefCell<[[String; 2]; 2]> = RefCell::default();
+}
+
 /// The digests rule out most edits, and most services change only whitespace, so the trees are seldom needed.
 fn are_same_texts(one: &str, other: &str) -> bool {
-    let [own, others] = [one, other].map(|text| text.bytes().filter(|byte| !byte.is_ascii_whitespace()));
-    // Compare as JSON, because `Value` would round large integers.
-    let are_same_trees = || json(one).zip(json(other)).is_some_and(|(one, other)| same(&one, &other));
-    Digest::of(one).is_some_and(|digest| Digest::of(other) == Some(digest)) && (own.eq(others) || are_same_trees())
+    if Digest::of(one).is_none_or(|digest| Digest::of(other) != Some(digest)) {
+        return false;
+    }
+    PROVEN.with_borrow_mut(|proven| {
+        if proven.iter().any(|pair| *pair == [one, other]) {
+            return true;
+        }
+        let [own, others] = [one, other].map(|text| text.bytes().filter(|byte| !byte.is_ascii_whitespace()));
+        // Compare as JSON, because `Value` would round large integers.
+        let are_same = own.eq(others) || json(one).zip(json(other)).is_some_and(|(one, other)| same(&one, &other));
+        if are_same {
+            proven.rotate_right(1);
+            proven[0] = [one, other].map(str::to_owned);
+        }
+        are_same
+    })
 }
 
 /// Whether two values that are equal in Pulumi's model, where null equals absent, also have the same keys.
@@ -99,7 +117,8 @@ mod tests {
             ("[1 2]", "[12]", false),
             ("1", " 1", false),
         ] {
-            assert_eq!(are_same_texts(one, other), expected, "{one} {other}");
+            // The second answer comes from the caches.
+            assert_eq!([(); 2].map(|()| are_same_texts(one, other)), [expected; 2], "{one} {other}");
         }
     }
 

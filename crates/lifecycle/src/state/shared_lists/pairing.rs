@@ -50,7 +50,13 @@ pub(super) struct Pairing {
 impl Pairing {
     /// `resolved` has the ids and bases of the live entries that are known to be loose matches.
     pub(super) fn new(list: &SharedList, listed: &[Value], live: &[Value], resolved: &Digests) -> Self {
-        let (listed, live) = (list.keys(listed), list.keys(live));
+        let own_keys = list.keys(listed);
+        // Most reads repeat the entries in their order, and a comparison is cheaper than a key.
+        let key_of = |(at, entry): (usize, &Value)| {
+            if listed.get(at) == Some(entry) { own_keys[at].clone() } else { list.key(entry) }
+        };
+        let live: Vec<Key> = live.iter().enumerate().map(key_of).collect();
+        let listed = own_keys;
         let mut is_taken = vec![false; live.len()];
         let mut by_id: HashMap<&str, VecDeque<usize>> = HashMap::with_capacity(live.len());
         for (index, key) in live.iter().enumerate() {
