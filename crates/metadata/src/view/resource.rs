@@ -32,8 +32,6 @@ pub enum Operation {
     List,
 }
 
-impl Operation {}
-
 /// Tagging of a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Tags {
