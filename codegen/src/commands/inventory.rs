@@ -1,14 +1,13 @@
 //! Reads and renders the `.tsv` files of an inventory such as `cf-schemas/inventory/`.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow};
 use codegen::compat::inventory::{Inventory, LEFT_OUT};
 use codegen::emit::OutputFile;
 
-use super::files::list_folder;
+use super::files::{list_folder, read_text};
 use super::workspace::INVENTORY;
 
 const EXTENSION: &str = "tsv";
@@ -32,7 +31,7 @@ impl Text {
             if path.extension().is_some_and(|extension| extension == EXTENSION)
                 && let Some(name) = path.file_stem().and_then(|name| name.to_str())
             {
-                let text = fs::read_to_string(&path).with_context(|| format!("{}: cannot read", path.display()))?;
+                let text = read_text(&path).with_context(|| format!("{}: cannot read", path.display()))?;
                 files.insert(name.to_owned(), text);
             }
         }

@@ -8,7 +8,7 @@ use anyhow::{Context, Result, bail};
 use codegen::source::overlay::Overlays;
 use codegen::source::semantics::{self, Semantics};
 
-use super::files::list_folder;
+use super::files::{list_folder, read_text};
 
 /// The folder of the inventory, relative to the checkout.
 pub const INVENTORY: &str = "cf-schemas/inventory";
@@ -119,7 +119,7 @@ impl Workspace {
         let mut files = Vec::new();
         for name in semantics::FILES {
             let path = folder.join(name);
-            let text = fs::read_to_string(&path).with_context(|| format!("{}: cannot read", path.display()))?;
+            let text = read_text(&path).with_context(|| format!("{}: cannot read", path.display()))?;
             files.push((path.strip_prefix(&self.root).unwrap_or(&path).display().to_string(), text));
         }
         let [limits, sets, equality] = &files[..] else { return Ok(Semantics::default()) };
@@ -132,7 +132,7 @@ impl Workspace {
         let paths = if folder.is_dir() { list_folder(&folder)? } else { Vec::new() };
         let mut files = Vec::new();
         for path in paths.into_iter().filter(|path| path.extension().is_some_and(|extension| extension == "yaml")) {
-            let text = fs::read_to_string(&path).with_context(|| format!("{}: cannot read", path.display()))?;
+            let text = read_text(&path).with_context(|| format!("{}: cannot read", path.display()))?;
             files.push((path.strip_prefix(&self.root).unwrap_or(&path).display().to_string(), text));
         }
         files.sort();
@@ -150,7 +150,7 @@ impl Workspace {
                 bail!("{}: not an overlay: expected a .yaml file; move or rename it", path.display());
             }
             if !is_hidden {
-                let text = fs::read_to_string(&path).with_context(|| format!("{}: cannot read", path.display()))?;
+                let text = read_text(&path).with_context(|| format!("{}: cannot read", path.display()))?;
                 let name = path.strip_prefix(&self.root).unwrap_or(&path).display().to_string();
                 files.push((name, text));
             }

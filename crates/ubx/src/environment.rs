@@ -23,11 +23,11 @@ pub(crate) fn token(file: Option<&Path>) -> Result<Option<String>> {
         Error::invalid("--token-file", reason)
     };
     let token = match file {
-        Some(path) => Some(fs::read_to_string(path).map_err(unreadable)?),
+        Some(path) => Some(encoding_rs::UTF_8.decode(&fs::read(path).map_err(unreadable)?).0.into_owned()),
         // An empty value is kept and then rejected: it usually comes from a secret that is missing.
         None => env::var_os(TOKEN_VARIABLE).map(|token| token.to_string_lossy().into_owned()),
     };
-    Ok(token.map(|token| token.trim_start_matches('\u{feff}').trim().to_owned()))
+    Ok(token.map(|token| token.trim().to_owned()))
 }
 
 /// Returns the name that the engine writes into its locks, or an empty string.
@@ -116,4 +116,19 @@ fn executable(folder: &Path, name: &str) -> Option<PathBuf> {
 
 fn variable(name: &str) -> Option<OsString> {
     env::var_os(name).filter(|value| !value.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn token_file_is_read_as_editors_and_powershell_save_it() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        let utf16 = Vec::from_iter("\u{feff}abc\r\n".encode_utf16().flat_map(u16::to_le_bytes));
+        for bytes in [b"abc", "\u{feff}abc\r\n".as_bytes(), &utf16] {
+            fs::write(&file, bytes).unwrap();
+            assert_eq!(token(Some(file.path())).unwrap().as_deref(), Some("abc"));
+        }
+    }
 }

@@ -43,7 +43,8 @@ impl Credentials {
     /// Returns the cause and position if the file is unreadable or invalid.
     pub fn read(path: &Path) -> Result<Credentials, String> {
         let name = path.display().to_string();
-        let text = std::fs::read_to_string(path).map_err(|error| format!("{name}: {error}"))?;
+        let text =
+            std::fs::read(path).and_then(crate::codec::text::decode).map_err(|error| format!("{name}: {error}"))?;
         Credentials::parse(&name, &text)
     }
 

@@ -194,7 +194,8 @@ pub(super) fn read(path: &Path) -> Result<Profile, ProfileError> {
 
 #[allow(clippy::disallowed_methods, reason = "profiles are read from user files")]
 fn read_file(path: &Path) -> Result<String, ProfileError> {
-    std::fs::read_to_string(path)
+    std::fs::read(path)
+        .and_then(crate::codec::text::decode)
         .map_err(|error| ProfileError::Unreadable { path: path.to_owned(), reason: error.to_string() })
 }
 

@@ -36,7 +36,9 @@ fn read(path: &Path) -> Result<BTreeMap<String, BTreeSet<String>>, EmulatorError
     let failed = |at: &Path, reason: String| EmulatorError::Options {
         reason: format!("--region-types {}: {reason}", at.display()),
     };
-    let text = |at: &Path| std::fs::read_to_string(at).map_err(|error| failed(at, error.to_string()));
+    let text = |at: &Path| {
+        std::fs::read(at).and_then(crate::codec::text::decode).map_err(|error| failed(at, error.to_string()))
+    };
     if !path.is_dir() {
         let table = crate::codec::yaml::read(&path.display().to_string(), &text(path)?);
         return table.map_err(|error| EmulatorError::Options { reason: format!("--region-types: {error}") });

@@ -140,13 +140,11 @@ impl Root {
     }
 
     fn add_bytes(&mut self, file: &str, bytes: Vec<u8>) -> Result<(), EmulatorError> {
-        if cfn::schema::is_type_configuration(file, &bytes) {
-            return Ok(());
-        }
-        match String::from_utf8(bytes) {
+        match crate::codec::text::decode(bytes) {
+            Ok(text) if cfn::schema::is_type_configuration(file, text.as_bytes()) => Ok(()),
             Ok(text) => self.add(file, text),
             Err(error) => {
-                self.skip(file.to_owned(), format!("it is not UTF-8: {}", error.utf8_error()));
+                self.skip(file.to_owned(), error.to_string());
                 Ok(())
             }
         }

@@ -62,7 +62,10 @@ fn title(admin: &Admin, type_name: &str) -> Value {
 fn later_sources_override_earlier_ones() {
     let location = tempfile::tempdir().unwrap();
     let root = |name: &str| location.path().join(name);
-    write(&root("first"), "deep/er/one.json", schema("Org::Own::One", json!({"title": "first"})));
+    // As Windows PowerShell saves it.
+    let one = format!("\u{feff}{}\r\n", schema("Org::Own::One", json!({"title": "first"})));
+    let path = write(&root("first"), "deep/er/one.json", "");
+    std::fs::write(path, Vec::from_iter(one.encode_utf16().flat_map(u16::to_le_bytes))).unwrap();
     write(&root("first"), "two.json", schema("Org::Own::Two", json!({"title": "first"})));
     write(&root("first"), "notes.txt", "not looked at");
     std::fs::write(root("first").join("latin.json"), b"{\"typeName\": \"\xe9\"}").unwrap();
