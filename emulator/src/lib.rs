@@ -60,6 +60,7 @@ pub use self::admin::{
 pub use self::api::error::{ApiError, Code};
 pub use self::api::handler_error::HandlerErrorCode;
 pub use self::clock::Clock;
+pub use self::codec::text::decode as decode_text;
 pub use self::config::function_rule::{CfnResponse, CfnStatus, FunctionAction, FunctionError, FunctionRule};
 pub use self::config::json_schemas::json_schemas;
 pub use self::config::service_data::file::Latencies;

@@ -69,7 +69,7 @@ impl<'de> Deserialize<'de> for Values {
 /// Sets the file's entries as the command's defaults. Errors include file, line and column.
 pub(crate) fn with_defaults(mut command: clap::Command, file: &Path) -> Result<clap::Command, String> {
     let text = std::fs::read(file)
-        .and_then(crate::codec::text::decode)
+        .and_then(emulator::decode_text)
         .map_err(|error| format!("--config {}: {error}", file.display()))?;
     for (name, values, position) in entries(&text).map_err(|problem| format!("{}:{problem}", file.display()))? {
         let invalid = |reason: &str| format!("{}:{position}: {name}: {reason}", file.display());

@@ -161,9 +161,9 @@ pub(crate) fn rules(subcommand: Rules) -> Result<String, String> {
         Rules::List { remote } => (remote, (Method::GET, "rules".to_owned(), String::new())),
         Rules::Add { remote, rule } => {
             let text = match Path::new(&rule).is_file() {
-                true => std::fs::read(&rule)
-                    .and_then(crate::codec::text::decode)
-                    .map_err(|error| format!("{rule}: {error}"))?,
+                true => {
+                    std::fs::read(&rule).and_then(emulator::decode_text).map_err(|error| format!("{rule}: {error}"))?
+                }
                 // Every inline rule contains a colon.
                 false if !rule.contains(':') => {
                     return Err(format!("{rule}: no such file; expected a file or an inline rule like 'then: twice'"));
