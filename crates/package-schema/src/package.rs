@@ -94,8 +94,7 @@ impl Package {
     }
 
     fn index(json: &Bytes) -> Result<Self, Error> {
-        let without_bom = json.strip_prefix("\u{feff}".as_bytes()).unwrap_or(json);
-        let document: Document<'_> = serde_json::from_slice(without_bom).map_err(Error::Document)?;
+        let document: Document<'_> = serde_json::from_slice(json).map_err(Error::Document)?;
         let module_format = document.meta.and_then(|meta| meta.module_format);
         let module_format = module_format.as_deref().map(Regex::new).transpose().map_err(Error::ModuleFormat)?;
         Ok(Self {

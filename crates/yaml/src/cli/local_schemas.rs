@@ -49,6 +49,6 @@ impl SchemaSource for LocalSchemas<'_> {
 }
 
 fn read_schema(path: &Path) -> Result<(String, Bytes), Box<dyn Error>> {
-    let json = Bytes::from(fs::read(path)?);
+    let json = Bytes::from(encoding_rs::UTF_8.decode(&fs::read(path)?).0.into_owned());
     Ok((Package::parse(json.clone())?.header.name, json))
 }

@@ -46,6 +46,17 @@ fn classic_name_gets_its_equivalent_only_if_the_aws_package_is_missing() {
 }
 
 #[test]
+fn schema_is_read_as_editors_and_powershell_save_it() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let schema = "\u{feff}{\"name\": \"own\", \"resources\": {\"own:index:Thing\": {}}}\r\n";
+    for bytes in [schema.into(), Vec::from_iter(schema.encode_utf16().flat_map(u16::to_le_bytes))] {
+        std::fs::write(&file, bytes).unwrap();
+        let flags = ["--strict", "--schema", file.path().to_str().unwrap()];
+        assert_eq!(check(&[("Pulumi.yaml", "resources: {a: {type: 'own:Thing'}}")], &flags), (true, String::new()));
+    }
+}
+
+#[test]
 fn warnings_fail_only_in_strict_mode() {
     let files = [("Pulumi.yaml", "outputs: {a: 012}")];
     assert!(check(&files, &[]).0 && !check(&files, &["--strict"]).0);
