@@ -92,13 +92,9 @@ fn schema_in_cli_output(text: &str) -> Option<String> {
         let mut values = Deserializer::from_str(rest).into_iter::<IgnoredAny>();
         return values.next()?.ok().map(|_| rest[..values.byte_offset()].to_owned());
     }
-    #[derive(serde::Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct Response {
-        schema: String,
-    }
-    let is_yaml = text.lines().any(|line| line.starts_with("Schema:"));
-    is_yaml.then(|| serde_saphyr::from_str::<Response>(text).ok()).flatten().map(|response| response.schema)
+    text.lines().find(|line| line.starts_with("Schema:"))?;
+    let response: serde_json::Value = serde_saphyr::from_str(text).ok()?;
+    response["Schema"].as_str().map(str::to_owned)
 }
 
 /// Splits the JSON values that a loop has appended to one file. Anything else stays whole, so that errors have its lines.

@@ -12,7 +12,6 @@
 use std::path::Path;
 
 use semver::Version;
-use serde::Deserialize;
 
 pub(crate) mod import;
 mod missing;
@@ -44,16 +43,12 @@ pub(crate) fn version_without(token: &str) -> Option<&'static str> {
 
 /// Whether the project around the working directory, which the engine sets, is a YAML program and so has no SDK.
 pub(crate) fn is_yaml_project() -> bool {
-    #[derive(Deserialize)]
-    struct Project {
-        runtime: serde_json::Value,
-    }
     let directory = std::env::current_dir().unwrap_or_default();
     let names = ["Pulumi.json", "Pulumi.yaml", "Pulumi.yml"];
     let mut files = directory.ancestors().flat_map(|directory| names.map(|name| directory.join(name)));
     let source = files.find_map(|file| std::fs::read_to_string(file).ok());
-    let project = source.and_then(|source| serde_saphyr::from_str::<Project>(&source).ok());
-    project.is_some_and(|Project { runtime }| runtime == "yaml" || runtime["name"] == "yaml")
+    let project = source.and_then(|source| serde_saphyr::from_str::<serde_json::Value>(&source).ok());
+    project.is_some_and(|project| project["runtime"] == "yaml" || project["runtime"]["name"] == "yaml")
 }
 
 #[cfg(test)]
