@@ -175,10 +175,10 @@ fn unpack(bytes: &[u8]) -> std::io::Result<Vec<u8>> {
 
 /// Compares a run with the accepted state, unless nothing was ever accepted.
 ///
-/// It parses the run's copy of the text again, because a second parsed copy would raise the peak memory of lowering.
+/// It parses `text`, the run's copy, again, because a second parsed copy would raise the peak memory of lowering.
 /// A run with `--without-lock` has no copy.
-pub fn since_accepted(workspace: &Workspace, run: &mut Run) -> Result<Option<Review>> {
-    let (folder, text) = (workspace.inventory(), run.accepted.take());
+pub fn since_accepted(workspace: &Workspace, run: &Run, text: Option<inventory::Text>) -> Result<Option<Review>> {
+    let folder = workspace.inventory();
     let before = || text.map_or_else(|| inventory::read(&folder), |text| text.parse().map(Some));
     let (before, after) = parallel::join(before, || run.inventory());
     before?.map(|before| review(workspace, Base::Inventory, &folder, &before, run, after)).transpose()

@@ -28,7 +28,8 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
     };
 
     let mut run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
-    let review = changes::since_accepted(workspace, &mut run)?;
+    let accepted_text = run.accepted.take();
+    let review = changes::since_accepted(workspace, &run, accepted_text)?;
     let changes = report::review(review.as_ref())?;
 
     let mut committed = Vec::new();

@@ -19,7 +19,7 @@ use super::selection::Selection;
 use super::summary::Summary;
 use super::timing::Stages;
 use super::workspace::{NAMES, Workspace};
-use super::{InputArgs, changes, names, ownership, pipeline, stamp};
+use super::{InputArgs, changes, names, ownership, parallel, pipeline, stamp};
 
 #[derive(Debug, Default, Args)]
 pub struct Options {
@@ -166,9 +166,13 @@ impl Job<'_> {
             // Free the lock before the comparison, when memory use peaks.
             run.output.names = None;
         }
-        let compare = || changes::since_accepted(workspace, &mut run);
-        let mut review = stages.stage("inventory and change report", compare, |_| 0)?;
-        let fidelity = stages.stage("fidelity check", || self.check_fidelity(&mut run), |_| 0)?;
+        let accepted_text = run.accepted.take();
+        let compare = || changes::since_accepted(workspace, &run, accepted_text);
+        let (review, fidelity) = parallel::join(
+            || stages.stage("inventory and change report", compare, |_| 0),
+            || stages.stage("fidelity check", || run.fidelity(workspace), |_| 0),
+        );
+        let (mut review, fidelity) = (review?, self.with_warnings(fidelity?, &mut run));
         self.enforce(&run, review.as_ref(), &fidelity)?;
 
         let mut summary = Summary::new(&run, dest.folder);
@@ -199,9 +203,8 @@ impl Job<'_> {
         Ok(())
     }
 
-    /// Runs the fidelity check, and adds a warning for each finding.
-    fn check_fidelity(&self, run: &mut Run) -> Result<Findings> {
-        let mut findings = run.fidelity(self.workspace)?;
+    /// Adds a warning for each finding of the fidelity check.
+    fn with_warnings(&self, mut findings: Findings, run: &mut Run) -> Findings {
         // Other schemas need not have the limits of the pinned ones.
         if !self.input.is_pinned_package() {
             findings.obsolete.clear();
@@ -212,7 +215,7 @@ impl Job<'_> {
                 "correct such a schema or its type with an overlay, or list the quoted place under its kind in {LIMITS}"
             ));
         }
-        Ok(findings)
+        findings
     }
 
     /// Fails if the result must not be written.
