@@ -1,5 +1,6 @@
 //! Decides who may call a service that acts with its owner's credentials and files.
 
+mod socket_query;
 mod socket_table;
 
 use std::net::SocketAddr;
@@ -129,7 +130,10 @@ async fn is_tcp_owner(stream: &TcpStream) -> bool {
     if !HAS_SOCKET_TABLE {
         return canonical(caller).ip().is_loopback();
     }
-    let user = tokio::task::spawn_blocking(move || socket_table::user_of(caller, server)).await.ok().flatten();
+    let user = match socket_query::user_of(canonical(caller), canonical(server)) {
+        None => tokio::task::spawn_blocking(move || socket_table::user_of(caller, server)).await.ok().flatten(),
+        user => user,
+    };
     // If the caller has reset the connection, the row may belong to a later one from the same port.
     user.is_some() && user == own_user() && stream.peer_addr().is_ok()
 }
