@@ -193,8 +193,13 @@ impl Comparison {
 
     fn declared_match(&self, first: &Map, second: &Map, object: Object, at: At<'_>) -> bool {
         let satisfied = first.iter().filter(|(_, value)| !value.is_null()).all(|(name, value)| {
+            let other = present(second.get(name));
+            // Most members are equal scalars, which need no search of the schema.
+            if matches!(value, Value::Bool(_) | Value::Number(_) | Value::String(_)) && other == Some(value) {
+                return true;
+            }
             let (property, place) = object.member(name);
-            match present(second.get(name)) {
+            match other {
                 Some(other) => self.matches_at(value, other, place, at.key(name)),
                 None => self.absence_matches(value, place, property),
             }

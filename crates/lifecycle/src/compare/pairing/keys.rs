@@ -54,8 +54,13 @@ pub(super) fn string_at<'v>(item: &'v Value, name: &str) -> Option<&'v str> {
 pub(super) fn key_properties(item: &Value, element: Place) -> impl Iterator<Item = &str> {
     let mut names: Vec<&str> = KEYS.to_vec();
     names.extend(identifier_properties(std::slice::from_ref(item), element));
-    let is_key = |name: &&str| OPTIONAL_KEY_SUFFIXES.iter().any(|end| name.to_ascii_lowercase().ends_with(end));
-    names.into_iter().chain(string_properties(item, element).filter(is_key))
+    names.into_iter().chain(string_properties(item, element).filter(|name| has_suffix(name, &OPTIONAL_KEY_SUFFIXES)))
+}
+
+/// Whether the name has one of the suffixes, in any letter case.
+fn has_suffix(name: &str, suffixes: &[&str]) -> bool {
+    let end = |length| name.get(name.len().saturating_sub(length)..);
+    suffixes.iter().any(|suffix| end(suffix.len()).is_some_and(|end| end.eq_ignore_ascii_case(suffix)))
 }
 
 /// The properties of an element that have a string, other than an enum member.
@@ -74,10 +79,9 @@ pub(super) fn identifier_properties(inputs: &[Value], element: Place) -> Vec<&'s
         Shape::Entries(_) | Shape::Items(_) | Shape::Leaf => None,
     });
     let is_identifier = |property: &Property| {
-        let name = property.name().to_ascii_lowercase();
-        let is_string = matches!(property.ty(), Type::String | Type::Enum(_));
+        let is_string = || matches!(property.ty(), Type::String | Type::Enum(_));
         // Optional properties, such as a role or a KMS key, are often shared.
-        property.required() && is_string && KEY_SUFFIXES.iter().any(|end| name.ends_with(end))
+        property.required() && is_string() && has_suffix(property.name(), &KEY_SUFFIXES)
     };
     let properties = declared.into_iter().flat_map(|all| all.iter());
     properties.filter(is_identifier).map(|property| property.name()).collect()
@@ -90,6 +94,9 @@ pub(super) fn create_only_matches(own: &Value, live: &Value, place: Place) -> Op
     }
     if place.marks.covered(Mark::CreateOnly) {
         return Some(identity().matches(own, live, place));
+    }
+    if !place.marks.below(Mark::CreateOnly) {
+        return None;
     }
     let (Value::Object(members), Value::Object(actual), Shape::Declared(object)) =
         (own.unsecret(), live.unsecret(), place.shape(own.unsecret()))

@@ -250,12 +250,18 @@ fn unique_pairs<'v, K: Eq + std::hash::Hash>(
     second: (&'v [Value], Vec<usize>),
     key: impl Fn(&'v Value) -> Option<K>,
 ) -> Vec<(usize, usize)> {
-    let [own, other] = [first, second].map(|(items, indexes)| {
+    let holders = |(items, indexes): (&'v [Value], Vec<usize>)| {
         let mut holders: HashMap<K, Option<usize>> = HashMap::new();
         for (key, index) in indexes.into_iter().filter_map(|index| Some((key(&items[index])?, index))) {
             holders.entry(key).and_modify(|only| *only = None).or_insert(Some(index));
         }
         holders
-    });
+    };
+    let own = holders(first);
+    // The passes try many keys, and a list has few of them.
+    if own.is_empty() {
+        return Vec::new();
+    }
+    let other = holders(second);
     own.iter().filter_map(|(key, own)| own.zip(*other.get(key)?)).collect()
 }

@@ -4,6 +4,7 @@
 //! `10.0.0.0/24`. Both have one key, and so has that rule with another description.
 
 use std::borrow::Cow;
+use std::fmt::Write as _;
 use std::net::IpAddr;
 
 use ipnet::IpNet;
@@ -48,7 +49,9 @@ impl SharedList {
                 *port = Cow::default();
             }
         }
-        let base = format!("{parts:?}");
+        // Stored digests depend on this form. Most keys fit without a second allocation.
+        let mut base = String::with_capacity(80);
+        _ = write!(base, "{parts:?}");
         let with = |path: Option<&str>| {
             let (path, part) = (path?, self.part(entry, path?));
             (!part.is_empty()).then(|| format!("{base}{path}={part}"))
@@ -147,7 +150,7 @@ impl SharedList {
             others.sort_unstable();
             part = others.join("\n").into();
         }
-        if self.caseless.contains(&path) { part.to_lowercase().into() } else { part }
+        if !part.is_empty() && self.caseless.contains(&path) { part.to_lowercase().into() } else { part }
     }
 }
 

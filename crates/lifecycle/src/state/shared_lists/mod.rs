@@ -128,7 +128,8 @@ impl Ownership {
     /// Returns `live` with only the entries that `inputs` lists, in their order. A list that they lack becomes null.
     pub fn listed<'m>(&self, resource_type: ResourceType, inputs: &Map, live: &'m Map) -> Cow<'m, Map> {
         let mut narrowed = Cow::Borrowed(live);
-        for Compared { list, live: entries, pairing, .. } in self.compare_all(resource_type, inputs, live) {
+        let differs = |list: &SharedList| list.entries(inputs) != list.entries(live);
+        for Compared { list, live: entries, pairing, .. } in self.compare_if(resource_type, inputs, live, differs) {
             let own = pairing.partners.into_iter().flatten();
             if !own.clone().eq(0..entries.len()) {
                 let own = if list.is_set(inputs) { own.map(|at| entries[at].clone()).collect() } else { Value::Null };

@@ -148,8 +148,9 @@ impl StoredState {
         let live = masks::resolved(&inputs, live, self.object());
         let live = &*formats::as_written(self.resource_type.resource, &inputs, &live);
         let (translated, returned) = (last_write.translate(self.resource_type, live), self.returned(live));
-        let [now, earlier] = [&*translated, &returned].map(|read| self.listed(&inputs, read));
-        let mut refreshed = refresh(self.resource_type, &inputs, &now, &earlier);
+        let now = self.listed(&inputs, &translated);
+        let earlier = (*translated != returned).then(|| self.listed(&inputs, &returned));
+        let mut refreshed = refresh(self.resource_type, &inputs, &now, earlier.as_ref().unwrap_or(&now));
         tags::service::remove_unless_set(self.resource_type.resource, &mut refreshed.inputs, &inputs);
         self.ownership.add_held(self.resource_type, &mut refreshed.inputs, live);
         refreshed
