@@ -38,10 +38,35 @@ pub(super) struct Search<'a> {
 
 /// Returns the matching index in `second` for each element of `first`. Elements that contain unknowns are never paired.
 pub(super) fn pair_within(first: &[&Value], second: &[&Value], search: &Search<'_>) -> Vec<Option<usize>> {
-    let eq = search.eq;
-    let known = |item: &&Value| !item.contains_unknown();
+    pair_rest(first, second, pair_equal(first, second, search.eq), search)
+}
+
+/// Whether [`pair_within`] finds a partner for every element of `first`.
+pub(super) fn pairs_all(first: &[&Value], second: &[&Value], search: &Search<'_>) -> bool {
+    let equal = pair_equal(first, second, search.eq);
+    // One element without any match settles it for a long list.
+    let probed = equal.partners.iter().position(Option::is_none).filter(|_| first.len() > BUDGET_PER_ELEMENT);
+    let has_no_match = probed.is_some_and(|own| {
+        let candidates = (search.sieve)(own, BUDGET_PER_ELEMENT);
+        candidates.is_some_and(|candidates| !candidates.into_iter().any(|other| (search.eq)(own, other)))
+    });
+    !has_no_match && pair_rest(first, second, equal, search).iter().all(Option::is_some)
+}
+
+/// The result of the first pass.
+struct Equal {
+    partners: Vec<Option<usize>>,
+    /// The elements of `second` that another pass may take.
+    is_free: Vec<bool>,
+}
+
+fn known(item: &&Value) -> bool {
+    !item.contains_unknown()
+}
+
+fn pair_equal(first: &[&Value], second: &[&Value], eq: &dyn Fn(usize, usize) -> bool) -> Equal {
     if let ([one], [other]) = (first, second) {
-        return vec![(known(one) && known(other) && eq(0, 0)).then_some(0)];
+        return Equal { partners: vec![(known(one) && known(other) && eq(0, 0)).then_some(0)], is_free: Vec::new() };
     }
 
     let mut partners = vec![None; first.len()];
@@ -60,10 +85,14 @@ pub(super) fn pair_within(first: &[&Value], second: &[&Value], search: &Search<'
             (*partner, *candidate, is_free[index]) = (Some(index), next[index], false);
         }
     }
+    Equal { partners, is_free }
+}
 
+fn pair_rest(first: &[&Value], second: &[&Value], equal: Equal, search: &Search<'_>) -> Vec<Option<usize>> {
+    let (Equal { mut partners, is_free }, eq) = (equal, search.eq);
     let mut left: Vec<usize> =
         (0..first.len()).filter(|index| partners[*index].is_none() && known(&first[*index])).collect();
-    let mut right: Vec<usize> = (0..second.len()).filter(|index| is_free[*index]).collect();
+    let mut right: Vec<usize> = (0..is_free.len()).filter(|index| is_free[*index]).collect();
     if left.is_empty() || right.is_empty() {
         return partners;
     }
@@ -143,7 +172,8 @@ impl Search<'_> {
         let of_one = |own: &usize| {
             let mut candidates = (self.sieve)(*own, right.len()).unwrap_or_else(|| right.to_vec());
             limit = limit.checked_sub(candidates.len())?;
-            candidates.retain(|other| right.binary_search(other).is_ok());
+            // Often all elements are left, and each is at its own index.
+            candidates.retain(|other| right.get(*other) == Some(other) || right.binary_search(other).is_ok());
             Some(candidates)
         };
         left.iter().map(of_one).collect()
@@ -164,7 +194,7 @@ fn are_unrivaled(candidates: &[Vec<usize>]) -> bool {
 }
 
 fn known_indexes(items: &[&Value]) -> Vec<usize> {
-    (0..items.len()).filter(|index| !items[*index].contains_unknown()).collect()
+    (0..items.len()).filter(|index| known(&items[*index])).collect()
 }
 
 /// Adds a maximum matching of the elements `left`, each of which has a list in `fits`.

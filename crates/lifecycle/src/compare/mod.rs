@@ -270,7 +270,16 @@ impl Comparison {
         let mut pairs = first.iter().zip(&second);
         first.len() == second.len()
             && (pairs.all(|(one, other)| self.items_match(*one, *other, element, at))
-                || self.pair(&first, &second, element, at).iter().all(Option::is_some))
+                || self.have_same_addresses(&first, &second, element)
+                || self.search((&first, &second), element, at, matching::pairs_all))
+    }
+
+    /// Whether both lists have only IPv6 addresses, and the same ones. A search for partners would parse each twice.
+    fn have_same_addresses(&self, first: &[Item<'_>], second: &[Item<'_>], element: Place) -> bool {
+        let sorted = |items| scalars::sorted_addresses(values(items));
+        self.against.is_live()
+            && element.holds_addresses()
+            && sorted(first).is_some_and(|first| sorted(second) == Some(first))
     }
 
     fn items_match(&self, first: Item<'_>, second: Item<'_>, element: Place, at: At<'_>) -> bool {

@@ -58,6 +58,15 @@ pub(super) fn is_same_address(input: &str, live: &str) -> bool {
     address(input).is_some_and(|input| address(live) == Some(input))
 }
 
+/// Returns `None` unless every value is an IPv6 address or block.
+pub(super) fn sorted_addresses(values: Vec<&Value>) -> Option<Vec<(u128, Option<&str>)>> {
+    let parsed = values.into_iter().map(|value| address(value.as_str()?));
+    let mut addresses: Vec<_> =
+        parsed.map(|it| it.map(|(address, bits)| (address.to_bits(), bits))).collect::<Option<_>>()?;
+    addresses.sort_unstable();
+    Some(addresses)
+}
+
 /// What all spellings of a timestamp or of an IPv6 address have in common.
 pub(super) fn meaning(text: &str) -> Option<(u128, Option<&str>)> {
     let of_time = || time(text).map(|time| (time.as_nanos().cast_unsigned(), None));

@@ -180,6 +180,27 @@ fn lists_of_up_to_256_elements_get_the_pairs_of_an_exhaustive_search() {
         assert!(!comparison.was_cut_short(), "seed {seed}");
         let expected = exhaustive(&first, &second, |own, other| comparison.matches(first[own], second[other], element));
         assert_eq!(found, expected, "seed {seed}");
+
+        let pairs_all = |own: &[_]| comparison.search((own, &other), element, At::NOWHERE, matching::pairs_all);
+        assert_eq!(pairs_all(&own), found.iter().all(Option::is_some), "seed {seed}");
+        assert!(pairs_all(&Vec::from_iter(own.into_iter().filter(|(at, _)| found[*at].is_some()))), "seed {seed}");
+    }
+}
+
+#[test]
+fn a_set_of_addresses_matches_only_the_same_blocks_equally_often() {
+    let place = Object::of(generated::resource_by_cfn("AWS::WAFv2::IPSet").unwrap()).member("addresses").1;
+    let input = value::json::from_json(&json!(["2001:DB8::/32", "2001:db8:1::/48", "2001:db8:1::/48"]));
+    for (live, is_match) in [
+        (json!(["2001:db8:1:0::/48", "2001:0db8::/32", "2001:db8:01::/48"]), true),
+        (json!(["2001:db8:1:0::/48", "2001:0db8::/32", "2001:0db8::/32"]), false),
+        (json!(["2001:db8:1:0::/48", "2001:0db8::/33", "2001:db8:01::/48"]), false),
+        (json!(["2001:db8:1:0::/48", "2001:0db8::/32", "10.0.0.0/8"]), false),
+    ] {
+        let live = value::json::from_json(&live);
+        assert_eq!(Comparison::live(Hidden::Assumed).matches(&input, &live, place), is_match, "{live:?}");
+        // A new spelling in the program is an edit.
+        assert!(!Comparison::desired(Secrecy::Ignored).matches(&input, &live, place), "{live:?}");
     }
 }
 
