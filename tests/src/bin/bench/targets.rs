@@ -1,8 +1,8 @@
 //! The targets of `make bench`. A miss fails the command.
 //!
-//! They apply to the build of `make dist`, and those for large resources also to that of `make provider`, which misses those
-//! for the size and for Check. An empty call already takes half of Check's time, and link-time optimization, which closes the
-//! gap, would double the time of that build to save 0.03 s in 1,000 Checks.
+//! They apply to the build of `make dist`, and those for large resources also to that of `make provider`, which misses the
+//! one for the size, and at times the one for Check. An empty call already takes half of Check's time, and link-time
+//! optimization, which closes the gap, would double the time of that build to save 0.03 s in 1,000 Checks.
 //!
 //! Each round measures both sides in turn, and a ratio averages the rounds without the lowest and the highest. The chains
 //! and the rate limit run once, and so do the 10,000 lifecycles, at the same time as ten successive runs of 1,000.
