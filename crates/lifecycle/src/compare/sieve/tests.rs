@@ -175,13 +175,16 @@ fn lists_of_up_to_256_elements_get_the_pairs_of_an_exhaustive_search() {
         let [first, second] = lists.each_ref().map(Vec::from_iter);
         let [own, other] = lists.each_ref().map(|items| Vec::from_iter(items.iter().enumerate()));
 
-        let comparison = &comparisons()[random.below(4)];
+        let kind = random.below(4);
+        let comparison = &comparisons()[kind];
         let found = comparison.pair(&own, &other, element, At::NOWHERE);
         assert!(!comparison.was_cut_short(), "seed {seed}");
         let expected = exhaustive(&first, &second, |own, other| comparison.matches(first[own], second[other], element));
         assert_eq!(found, expected, "seed {seed}");
 
-        let pairs_all = |own: &[_]| comparison.search((own, &other), element, At::NOWHERE, matching::pairs_all);
+        // The searches of one comparison share a budget, so each gets its own.
+        let pairs_all =
+            |own: &[_]| comparisons()[kind].search((own, &other), element, At::NOWHERE, matching::pairs_all);
         assert_eq!(pairs_all(&own), found.iter().all(Option::is_some), "seed {seed}");
         assert!(pairs_all(&Vec::from_iter(own.into_iter().filter(|(at, _)| found[*at].is_some()))), "seed {seed}");
     }
