@@ -43,7 +43,7 @@ pub fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
 ///
 /// [`PluginError::Signals`] if a handler cannot be installed.
 #[cfg(windows)]
-pub(crate) fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
+pub fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
     use tokio::signal::windows::{ctrl_break, ctrl_c};
 
     let to_error = |source| PluginError::Signals { source };
