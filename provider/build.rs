@@ -6,6 +6,9 @@ mod linker;
 
 use std::process::Command;
 
+// Cargo.toml says why this is a dependency.
+use getrandom as _;
+
 fn main() {
     record_commit();
     linker::configure();

@@ -45,7 +45,7 @@ impl Adopted {
         let assumed = AssumedPaths::take(&mut inputs);
         let mut outputs = StoredState::adopted(resource.into(), inputs.clone(), live).serialize();
         annotations::mark_claimed_at(&mut outputs, clock::now());
-        let region = Some(region).filter(|_| !existence::is_global(resource.cfn_type()));
+        let region = (!existence::is_global(resource.cfn_type())).then_some(region);
         Self::new(inputs, outputs, assumed, region)
     }
 

@@ -178,7 +178,7 @@ impl Step {
         let replaced = match &self.phase {
             // The entry stays, and the deletion of its originals still depends on the plan.
             Phase::Planned(plan) if plan.id == id => return None,
-            Phase::Planned(plan) => Some(plan.id.clone()).filter(|_| plan.may_replace && !self.is_missing),
+            Phase::Planned(plan) => (plan.may_replace && !self.is_missing).then(|| plan.id.clone()),
             // After an error hook, the engine finishes a failed create with an Update.
             Phase::Written(replaced) => replaced.clone(),
             Phase::Unplanned => None,

@@ -17,7 +17,7 @@ pub(crate) struct YamlError {
 
 /// Parses a document. Only `true` and `false` are booleans, and duplicate keys are errors.
 pub(crate) fn read<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, YamlError> {
-    let options = serde_saphyr::options! { with_snippet: false, strict_booleans: true };
+    let options = serde_saphyr::options! { with_snippet: false, strict_booleans: true, coerce_quoted_scalars: true };
     serde_saphyr::from_str_with_options(text, options).map_err(|error| {
         let (line, column) = error.location().map_or((1, 1), |location| (location.line(), location.column()));
         // The default message includes advice meant for users of the parser's API.
@@ -31,4 +31,14 @@ pub(crate) fn read<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, Yam
         };
         YamlError { file: file.to_owned(), line, column, message }
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn quoted_numbers_and_booleans_are_accepted() {
+        assert_eq!(read::<(u16, bool)>("profile.yaml", "['4', \"true\"]").unwrap(), (4, true));
+    }
 }

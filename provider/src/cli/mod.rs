@@ -130,7 +130,6 @@ pub fn is_command(argument: &OsStr) -> bool {
 }
 
 /// Runs the command given by the process's arguments.
-#[must_use]
 pub fn run(catalog: Catalog) -> ExitCode {
     let plugin_usage = format!(
         "As a plugin (with --lumi, for the 2017 lumirpc protocol):\n{}",

@@ -190,7 +190,10 @@ async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source
     let expanded = parameters::expand_loops(&mut deployed, diagnostics);
     diagnostics.check(expanded)?;
     parameters::pin(&mut deployed);
-    let stack = Some(parameters::parse(&deployed, diagnostics)).filter(|_| !diagnostics.has_errors())?;
+    let stack = parameters::parse(&deployed, diagnostics);
+    if diagnostics.has_errors() {
+        return None;
+    }
 
     let exports = if imports_values(&stack) { cloudformation::exports(&client).await } else { Ok(BTreeMap::new()) };
     let exports = diagnostics.check(exports)?;

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use granit_parser::{ErrorKind, Event, Marker, Parser, ScalarStyle, ScanError, StrInput, Tag};
+use granit_parser::{ErrorKind, Event, Marker, Parser, ScanError, StrInput, Tag};
 
 use super::reader::too_deep;
 use super::{BYTES_PER_NODE, Budget, Kind, Node, scalar, without_duplicates};
@@ -59,13 +59,13 @@ impl<'t> Reader<'t> {
         self.budget.count(event.scalar().map_or("", |(text, _)| text), depth_inside, &at)?;
 
         let mut kind = match &event {
-            Event::Scalar(text, style, _, tag) => match tag.as_deref().map(Tag::core_suffix) {
-                None if *style == ScalarStyle::Plain => scalar::resolve(text),
+            Event::Scalar { value: text, style, tag, .. } => match tag.as_deref().map(Tag::core_suffix) {
+                None if style.is_plain() => scalar::resolve(text),
                 Some(Some("null" | "bool" | "int" | "float")) => scalar::resolve(text),
                 _ => Kind::String(text.to_string()),
             },
-            Event::Alias(id) => self.alias(*id, depth, &at)?,
-            Event::SequenceStart(..) => Kind::List(self.items(depth_inside)?),
+            Event::Alias { anchor_id: id, .. } => self.alias(*id, depth, &at)?,
+            Event::SequenceStart { .. } => Kind::List(self.items(depth_inside)?),
             _ => Kind::Mapping(self.entries(depth_inside)?),
         };
         if let Some(function) = function {
@@ -102,7 +102,7 @@ impl<'t> Reader<'t> {
             self.budget.spend(key.len() / BYTES_PER_NODE, depth, &at)?;
             let Some(value) = self.node(depth + 1)? else { break };
             match value.kind {
-                kind if key != "<<" || style != ScalarStyle::Plain => entries.push((key.to_owned(), Node { at, kind })),
+                kind if key != "<<" || !style.is_plain() => entries.push((key.to_owned(), Node { at, kind })),
                 Kind::List(mappings) => merged.extend(mappings),
                 _ => merged.push(value),
             }
@@ -129,11 +129,11 @@ impl<'t> Reader<'t> {
     fn event(&mut self) -> Result<(Event<'t>, Location), Diagnostic> {
         while let Some(next) = self.parser.next() {
             let (event, span) = next.map_err(|cause| self.syntax_error(&cause))?;
-            if !matches!(event, Event::StreamStart | Event::DocumentStart(..)) {
+            if !matches!(event, Event::StreamStart { .. } | Event::DocumentStart { .. }) {
                 return Ok((event, self.location(&span.tag_start().unwrap_or(span.start))));
             }
         }
-        Ok((Event::StreamEnd, self.location(&Marker::new(0, 1, 0))))
+        Ok((Event::stream_end(), self.location(&Marker::new(0, 1, 0))))
     }
 
     fn location(&self, marker: &Marker) -> Location {

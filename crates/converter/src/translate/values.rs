@@ -123,7 +123,7 @@ impl<'a> Translator<'a> {
             self.check_literal(key, value);
             let is_attribute = matches!(value.kind, ExprKind::Attribute(..));
             let term = if is_attribute { self.required(value, shape) } else { self.value(value, shape) };
-            optional_at = optional_at.or(Some(&value.at).filter(|_| value.may_be_absent()));
+            optional_at = optional_at.or(value.may_be_absent().then_some(&value.at));
             terms.push((key.clone(), if matches!(shape, Shape::Any) { term } else { self.optional(term) }));
         }
         // In free-form JSON, the provider would send a null as data.

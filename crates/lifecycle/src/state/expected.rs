@@ -115,7 +115,7 @@ fn missing(input: &Value, versions: Versions<'_>, place: Place, property: Option
         // A changed value may vanish because the service omits its new value, and one that cannot be updated would
         // replace the resource after every refresh.
         (_, None, _) if versions.old_input.is_none() && !place.is_immutable() => {
-            Some(input.clone()).filter(|_| !may_be_omitted(plain) && !is_default(input, place, property))?
+            (!may_be_omitted(plain) && !is_default(input, place, property)).then(|| input.clone())?
         }
         _ => return None,
     };

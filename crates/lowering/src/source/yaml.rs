@@ -82,7 +82,7 @@ impl<T: JsonSchema> JsonSchema for Located<T> {
 ///
 /// [`YamlError`] locates the first problem.
 pub fn read<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, YamlError> {
-    let options = serde_saphyr::options! { with_snippet: false, strict_booleans: true };
+    let options = serde_saphyr::options! { with_snippet: false, strict_booleans: true, coerce_quoted_scalars: true };
     serde_saphyr::from_str_with_options(text, options).map_err(|error| {
         let (line, column) = error.location().map_or((1, 1), |location| (location.line(), location.column()));
         // The default message contains advice for users of the library.
@@ -116,6 +116,11 @@ mod tests {
         let places: Vec<_> = cage.animals.iter().map(|animal| (animal.line, animal.column)).collect();
         assert_eq!(places, [(4, 5), (5, 5)]);
         assert_eq!(cage.animals[0].value, serde_json::json!({"legs": 4}));
+    }
+
+    #[test]
+    fn quoted_numbers_and_booleans_are_accepted() {
+        assert_eq!(read::<(u16, bool)>("zoo.yaml", "['4', \"true\"]").unwrap(), (4, true));
     }
 
     #[test]

@@ -70,7 +70,7 @@ impl Evaluator<'_> {
                 let item = collections::select(&shared[0], &shared[1], [first.span, arguments[1].span])?;
                 return Ok(item.revealed().marked(marks));
             }
-            Builtin::Sha1 => format!("{:x}", <sha1::Sha1 as sha1::Digest>::digest(first.bytes()?)).into(),
+            Builtin::Sha1 => hex::encode(<sha1::Sha1 as sha1::Digest>::digest(first.bytes()?)).into(),
             Builtin::SingleOrNone => single_or_none(first)?,
             Builtin::Split => split(first.string()?, operand(1))?,
             Builtin::StackReference => Box::pin(self.stack_output(first, operand(1).string()?)).await?,

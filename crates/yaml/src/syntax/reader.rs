@@ -42,7 +42,7 @@ fn document(source: &Source, repaired: Option<&Repaired>, options: Options, diag
         root.ok_or_else(|| error(source.span(0, 0), "the file is empty").help("write `{}` for an empty program"))?;
     // Stray content after the root node is only detected past the end of the document.
     reader.event()?;
-    if let (Event::MappingStart(..), span) = reader.event()? {
+    if let (Event::MappingStart { .. }, span) = reader.event()? {
         diagnostics.report(warning(span, "only the first YAML document is used").help("remove the `---` above"));
     }
     Ok(root)
@@ -88,9 +88,9 @@ impl<'a> Reader<'a> {
         self.count(1 + event.scalar().map_or(0, |(text, _)| text.len() / BYTES_PER_NODE), depth, span)?;
 
         let kind = match event {
-            Event::Scalar(text, style, _, tag) => scalar_kind(&text, style, tag.as_deref()),
-            Event::Alias(id) => self.alias(id, depth, span)?,
-            Event::SequenceStart(..) => NodeKind::List(self.children(depth, &mut span)?.into()),
+            Event::Scalar { value: text, style, tag, .. } => scalar_kind(&text, style, tag.as_deref()),
+            Event::Alias { anchor_id: id, .. } => self.alias(id, depth, span)?,
+            Event::SequenceStart { .. } => NodeKind::List(self.children(depth, &mut span)?.into()),
             _ => self.children(depth, &mut span).and_then(|children| self.mapping(&children))?,
         };
         let node = Node { span, kind };
@@ -179,12 +179,12 @@ impl<'a> Reader<'a> {
     fn event(&mut self) -> Result<(Event<'a>, Span)> {
         while let Some(next) = self.parser.next() {
             let (event, span) = next.map_err(|cause| self.syntax_error(&cause))?;
-            if !matches!(event, Event::StreamStart | Event::DocumentStart(..)) {
+            if !matches!(event, Event::StreamStart { .. } | Event::DocumentStart { .. }) {
                 let range = span.byte_range().unwrap_or_default();
                 return Ok((event, self.source.span(self.offset(range.start), self.offset(range.end))));
             }
         }
-        Ok((Event::StreamEnd, self.source.span(0, 0)))
+        Ok((Event::stream_end(), self.source.span(0, 0)))
     }
 
     fn offset(&self, parsed: usize) -> usize {
@@ -221,7 +221,7 @@ fn too_deep(span: Span) -> Diagnostic {
 fn scalar_kind(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> NodeKind {
     let is_typed = match tag {
         Some(tag) => matches!(tag.core_suffix(), Some("null" | "bool" | "int" | "float")),
-        None => style == ScalarStyle::Plain,
+        None => style.is_plain(),
     };
     if is_typed { scalar::resolve(text) } else { NodeKind::String(text.into()) }
 }

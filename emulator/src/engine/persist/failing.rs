@@ -1,11 +1,11 @@
 //! A storage backend that simulates a full disk in tests.
 
-use std::io::{self, ErrorKind};
+use std::io::{Error, ErrorKind};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use redb::StorageBackend;
 use redb::backends::FileBackend;
+use redb::{BackendError, StorageBackend};
 
 /// A file whose writes fail after `room` bytes.
 #[derive(Debug)]
@@ -15,31 +15,31 @@ pub(super) struct Failing {
 }
 
 impl StorageBackend for Failing {
-    fn len(&self) -> io::Result<u64> {
+    fn len(&self) -> Result<u64, BackendError> {
         self.file.len()
     }
 
-    fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
+    fn read(&self, offset: u64, out: &mut [u8]) -> Result<(), BackendError> {
         self.file.read(offset, out)
     }
 
-    fn set_len(&self, len: u64) -> io::Result<()> {
+    fn set_len(&self, len: u64) -> Result<(), BackendError> {
         self.file.set_len(len)
     }
 
-    fn sync_data(&self) -> io::Result<()> {
+    fn sync_data(&self) -> Result<(), BackendError> {
         Ok(())
     }
 
-    fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
+    fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
         let take = |room: u64| room.checked_sub(data.len() as u64);
-        match self.room.fetch_update(Ordering::Relaxed, Ordering::Relaxed, take) {
+        match self.room.try_update(Ordering::Relaxed, Ordering::Relaxed, take) {
             Ok(_) => self.file.write(offset, data),
-            Err(_) => Err(ErrorKind::StorageFull.into()),
+            Err(_) => Err(Error::from(ErrorKind::StorageFull).into()),
         }
     }
 
-    fn close(&self) -> io::Result<()> {
+    fn close(&self) -> Result<(), BackendError> {
         self.file.close()
     }
 }

@@ -6,7 +6,9 @@ use std::fs::{File, OpenOptions, TryLockError};
 use std::path::{Path, PathBuf};
 
 use redb::backends::FileBackend;
-use redb::{Builder, Database, ReadableDatabase, StorageBackend, TableDefinition, TableError, WriteTransaction};
+use redb::{
+    Builder, Database, ReadableDatabase, ReadableTable, StorageBackend, TableDefinition, TableError, WriteTransaction,
+};
 
 use super::nosync::Unsynced;
 use super::{PersistError, Table, catch_corruption, storage_error};
@@ -97,9 +99,7 @@ impl StateDirectory {
             Err(TryLockError::Error(error)) => return Err(failed(&lock_file, error.to_string())),
         }
         let lock = Lock(lock);
-        let file = path.join("state.redb");
-        let backend = FileBackend::new(open_file(&file)?).map_err(|error| failed(&file, error.to_string()))?;
-        Ok((lock, backend))
+        Ok((lock, FileBackend::new(open_file(&path.join("state.redb"))?)))
     }
 
     fn with_backend(path: &Path, lock: Lock, backend: impl StorageBackend) -> Result<StateDirectory, PersistError> {

@@ -25,7 +25,7 @@ impl Proxies {
         let variable = |name: &str| first_set(environment, &[name, &name.to_lowercase()]).unwrap_or_default().1;
         let url = |name| normalize_url(variable(name).trim());
         Self {
-            by_scheme: Matcher::builder().http(url("HTTP_PROXY")).https(url("HTTPS_PROXY")).build(),
+            by_scheme: Matcher::builder().http(url("HTTP_PROXY")).https(url("HTTPS_PROXY")).build_lossy(),
             no_proxy: variable("NO_PROXY").to_lowercase(),
         }
     }

@@ -207,8 +207,7 @@ impl<'a> Pairs<'a> {
 
         for (own, other) in own.into_iter().zip(other) {
             let is_object = self.first[own].unsecret().as_object().is_some();
-            self.found[own] =
-                Some(other).filter(|_| is_object && !has_another_key(&self.first[own], &self.second[other]));
+            self.found[own] = (is_object && !has_another_key(&self.first[own], &self.second[other])).then_some(other);
         }
         self
     }

@@ -46,8 +46,8 @@ impl Iterator for ChaCha8Rand {
         let usable = self.buffer.len() - KEY_NUMBERS;
         if self.next == usable {
             let mut key = [0; 32];
-            for (bytes, number) in key.chunks_exact_mut(8).zip(&self.buffer[usable..]) {
-                bytes.copy_from_slice(&number.to_le_bytes());
+            for (bytes, number) in key.as_chunks_mut().0.iter_mut().zip(&self.buffer[usable..]) {
+                *bytes = number.to_le_bytes();
             }
             *self = Self::new(key);
         }
@@ -72,12 +72,12 @@ fn generate(key: [u8; 32]) -> Vec<u64> {
         *word = stream.next_u32().wrapping_sub(added);
     }
     let mut interleaved = Vec::with_capacity(words.len());
-    for group in words.chunks_exact(LANES * WORDS) {
+    for group in words.as_chunks::<{ LANES * WORDS }>().0 {
         for offset in 0..WORDS {
             interleaved.extend((0..LANES).map(|lane| u64::from(group[lane * WORDS + offset])));
         }
     }
-    interleaved.chunks_exact(2).map(|pair| pair[0] | pair[1] << 32).collect()
+    interleaved.as_chunks().0.iter().map(|[low, high]| low | high << 32).collect()
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 use std::cell::Cell;
 
-use granit_parser::{Event, Options, Parser};
+use granit_parser::{Options, Parser};
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng as _, SeedableRng as _};
 
@@ -58,8 +58,9 @@ fn repaired(text: &str) -> String {
     Repaired::new(text, &Options::default()).map_or_else(|| text.to_owned(), |repaired| repaired.text)
 }
 
-fn events(text: &str) -> Option<Vec<Event<'_>>> {
-    Parser::new_from_str(text).map(|next| next.ok().map(|(event, _)| event)).collect()
+/// The events as text, because they cannot be compared otherwise.
+fn events(text: &str) -> Option<Vec<String>> {
+    Parser::new_from_str(text).map(|next| next.ok().map(|(event, _)| format!("{event:?}"))).collect()
 }
 
 /// Returns the root, or the line and byte column of the error.
