@@ -187,6 +187,7 @@ fn omitted_roots(folders: &[&str], variable: impl Fn(&str) -> Option<OsString>) 
 }
 
 fn agent(site: &Site) -> Agent {
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange; see `rustls` in Cargo.toml")]
     let tls = TlsConfig::builder()
         .root_certs(root_certificates())
         .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::ring::default_provider()))

@@ -70,6 +70,7 @@ impl Submission {
 
 impl<A: Api> Client<A> {
     /// Submits a request and waits for it. Superseded identifiers of a create are appended to `earlier`.
+    #[expect(clippy::result_large_err, reason = "the copy costs nothing beside a wait for AWS")]
     pub(super) async fn attempt(
         &self,
         operation: &Operation<'_>,

@@ -46,6 +46,7 @@ impl Retries<'_> {
 
 impl<A: Api> Client<A> {
     /// Runs a mutation, adopting conflicting requests and retrying as [`Self::announce_retry`] allows.
+    #[expect(clippy::result_large_err, reason = "the copy costs nothing beside a wait for AWS")]
     pub(super) async fn run(
         &self,
         operation: &Operation<'_>,

@@ -36,6 +36,7 @@ fn uses_system_verifier(os: &str, variable: impl Fn(&str) -> Option<OsString>) -
 }
 
 #[cfg(any(windows, target_os = "macos"))]
+#[expect(deprecated, reason = "ring has no post-quantum key exchange; see `rustls` in Cargo.toml")]
 fn system_verifier() -> Option<Box<dyn ServerCertVerifier>> {
     Some(Box::new(rustls_platform_verifier::Verifier::new(Arc::new(ring::default_provider())).ok()?))
 }
@@ -84,6 +85,7 @@ impl Trust {
 
     #[allow(clippy::expect_used, reason = "no setting changes the TLS versions")]
     pub(super) fn into_client_config(self) -> ClientConfig {
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange; see `rustls` in Cargo.toml")]
         let provider = ring::default_provider();
         let verifier = Verifier { trust: self, algorithms: provider.signature_verification_algorithms };
         ClientConfig::builder_with_provider(Arc::new(provider))

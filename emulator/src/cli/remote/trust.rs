@@ -24,6 +24,7 @@ pub(super) fn connector(file: &Path) -> Result<TlsConnector, String> {
     for certificate in &certificates {
         roots.add(certificate.clone()).map_err(|error| invalid(&error))?;
     }
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange; see `rustls` in Cargo.toml")]
     let provider = Arc::new(ring::default_provider());
     let webpki_verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
     let verifier = PinningVerifier { certificates, webpki_verifier: webpki_verifier.map_err(|error| invalid(&error))? };

@@ -30,6 +30,7 @@ impl Mock {
     pub async fn start(certificate: &str) -> Self {
         let chain = vec![CertificateDer::from_pem_file(format!("{FIXTURES}/{certificate}.pem")).unwrap()];
         let key = PrivateKeyDer::from_pem_file(format!("{FIXTURES}/key.pem")).unwrap();
+        #[expect(deprecated, reason = "a test server needs no choice of cryptography")]
         let config = rustls::ServerConfig::builder().with_no_client_auth().with_single_cert(chain, key).unwrap();
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap().to_string();

@@ -86,6 +86,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Awaits an earlier create with different inputs. If it left no provable resource, the error holds its last event.
+    #[expect(clippy::result_large_err, reason = "the copy costs nothing beside a wait for AWS")]
     async fn await_earlier_create(
         &self,
         operation: &Operation<'_>,

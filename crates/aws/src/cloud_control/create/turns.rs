@@ -32,6 +32,7 @@ impl Turns {
 impl<A: Api> Client<A> {
     /// Waits until no other create of this process runs under the same parent. The turn lasts for one attempt, so that a
     /// create does not hold up the others while it pauses before a retry.
+    #[expect(clippy::result_large_err, reason = "the copy costs nothing beside a wait for AWS")]
     pub(in crate::cloud_control) async fn wait_for_turn(
         &self,
         operation: &Operation<'_>,

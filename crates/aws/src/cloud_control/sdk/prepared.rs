@@ -64,6 +64,7 @@ impl Prepared {
 
     /// Sends `input`. Until there is a setup, `set_up` must send the same request through the client, with the given
     /// interceptor.
+    #[expect(clippy::result_large_err, reason = "the copy costs nothing beside a wait for AWS")]
     pub(super) async fn send<I, O, E, F>(
         &self,
         input: Result<I, BuildError>,

@@ -36,6 +36,7 @@ async fn respond(mut stream: impl AsyncRead + AsyncWrite + Unpin, delay: Duratio
 async fn proxy(scheme: &'static str, opening: Duration, responding: Duration) -> String {
     let chain = vec![CertificateDer::from_pem_file(format!("{FIXTURES}/server.pem")).unwrap()];
     let key = PrivateKeyDer::from_pem_file(format!("{FIXTURES}/key.pem")).unwrap();
+    #[expect(deprecated, reason = "a test server needs no choice of cryptography")]
     let config = rustls::ServerConfig::builder().with_no_client_auth().with_single_cert(chain, key).unwrap();
     let tls = tokio_rustls::TlsAcceptor::from(Arc::new(config));
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
