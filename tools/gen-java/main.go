@@ -49,7 +49,7 @@ func generate(req request) (map[string][]byte, error) {
 	if err := json.Unmarshal(req.Schema, &spec); err != nil {
 		return nil, err
 	}
-	pkg, err := schema.ImportSpec(spec, nil, schema.ValidationOptions{AllowDanglingReferences: true})
+	pkg, err := schema.ImportSpec(spec, nil, schema.NewNullLoader(), schema.ValidationOptions{AllowDanglingReferences: true})
 	if err != nil {
 		return nil, err
 	}

@@ -21,7 +21,7 @@ func convert(source string, pkg *schema.Package) (map[string][]byte, error) {
 	if err := parser.ParseFile(strings.NewReader(source), "example.pp"); err != nil {
 		return nil, err
 	}
-	program, diagnostics, err := pcl.BindProgram(parser.Files, pcl.Loader(loader{pkg}), pcl.PreferOutputVersionedInvokes)
+	program, diagnostics, err := pcl.BindProgram(parser.Files, loader{pkg}, pcl.PreferOutputVersionedInvokes)
 	if err != nil {
 		return nil, err
 	}

@@ -1,7 +1,7 @@
 // Pins the reference Pulumi YAML language host and the conformance suite that our host is tested against.
 module aws-native.invalid/tools/yaml-host
 
-go 1.25.11
+go 1.27.0
 
 require (
 	github.com/pulumi/pulumi-yaml v1.38.1

@@ -16,6 +16,7 @@ import (
 
 	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/cmd"
 	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/config"
+	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/hints"
 	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/operations"
 	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/stack"
 	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/state"
@@ -61,15 +62,17 @@ func main() {
 
 // run builds the commands anew, because they keep the values of their flags. It returns the exit code.
 func run(arguments []string) int {
+	// No test reads the hints of the CLI, so they are never printed.
+	unshown := hints.New()
 	root := &cobra.Command{Use: "pulumi", SilenceErrors: true, SilenceUsage: true}
 	root.AddCommand(
 		config.NewConfigCmd(workspace.Instance),
 		stack.NewStackCmd(),
 		state.NewStateCmd(),
-		operations.NewPreviewCmd(),
-		operations.NewUpCmd(),
-		operations.NewRefreshCmd(),
-		operations.NewDestroyCmd(),
+		operations.NewPreviewCmd(unshown),
+		operations.NewUpCmd(unshown),
+		operations.NewRefreshCmd(unshown),
+		operations.NewDestroyCmd(unshown),
 	)
 	root.SetArgs(arguments)
 	if err := root.Execute(); err != nil {
