@@ -46,7 +46,7 @@ check_python() {
 install_locked() {
   local tool
   for tool in node npm; do
-    command -v $tool >/dev/null || { echo "check-extras: $tool not found; install Node.js 20 or later" >&2; exit 1; }
+    command -v $tool >/dev/null || { echo "check-extras: $tool not found; install Node.js 26 or later" >&2; exit 1; }
   done
   if cmp -s "$1/package-lock.json" "$2/installed.json"; then return; fi
   mkdir -p "$work/npm" "$(dirname "$2")"

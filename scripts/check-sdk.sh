@@ -17,12 +17,12 @@ work=$(cd "$work" && pwd)
 need() {
   command -v "$1" >/dev/null || { echo "check-sdk: no $1 found; install $2" >&2; exit 1; }
 }
-need go "Go 1.26"
-need python3 "Python 3.11 with pip and venv"
-need npm "Node 20 with npm"
+need go "Go 1.27"
+need python3 "Python 3.14 with pip and venv"
+need npm "Node.js 26 with npm"
 java=
-if [ "${JAVA_CHECKS:-}" = required ] || [ -n "${WHOLE_JAVA:-}" ] || { javac --release 17 -version && command -v mvn; } >/dev/null 2>&1; then
-  need javac "JDK 17 or later"
+if [ "${JAVA_CHECKS:-}" = required ] || [ -n "${WHOLE_JAVA:-}" ] || { javac --release 25 -version && command -v mvn; } >/dev/null 2>&1; then
+  need javac "JDK 25 or later"
   need mvn "Maven"
   java=yes
 fi

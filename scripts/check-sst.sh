@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 fail() { echo "check-sst: $*" >&2; exit 1; }
 
 for tool in node npm unshare; do
-  command -v $tool >/dev/null || fail "$tool not found; this check needs Linux, util-linux and Node.js 20 or later"
+  command -v $tool >/dev/null || fail "$tool not found; this check needs Linux, util-linux and Node.js 26 or later"
 done
 # The PID namespace ends every process that a test leaves behind.
 isolated=(unshare --map-root-user --net --pid --mount-proc --kill-child)

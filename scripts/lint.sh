@@ -18,7 +18,7 @@ set +e
 trap 'failed=1' ERR
 
 files '*.sh' .ci/run .ci/turns | xargs shellcheck
-files '*.c' | xargs cc -fsyntax-only -Wall -Wextra -Werror
+files '*.c' | xargs cc -std=gnu23 -fsyntax-only -Wall -Wextra -Werror
 files '*.py' | xargs "$venv/bin/ruff" check --no-cache
 files '*.py' | xargs "$venv/bin/ruff" format --no-cache --check ||
   { echo "lint: run \`$venv/bin/ruff format\` on the files above" >&2; failed=1; }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs PyPI ministack, an independent double of AWS with a Cloud Control of its own, pinned with hashes in scripts/ministack.txt
-# and kept under target/, and prints the path of its command. Without Python 3.11 or a package index it prints nothing, says
+# and kept under target/, and prints the path of its command. Without Python 3.14 or a package index it prints nothing, says
 # why on standard error and ends well, unless MINISTACK=required.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -11,8 +11,8 @@ skip() {
     exit 0
 }
 
-python3 -c 'import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 11))' 2>/dev/null \
-    || skip "there is no python3 with version 3.11 or later, venv and pip"
+python3 -c 'import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 14))' 2>/dev/null \
+    || skip "there is no python3 with version 3.14 or later, venv and pip"
 
 requirements=scripts/ministack.txt
 venv=${CARGO_TARGET_DIR:-target}/ministack

@@ -14,7 +14,7 @@ class Arm:
 
     kind: str
     token: str = ""
-    element: tuple["Arm", ...] = ()
+    element: tuple[Arm, ...] = ()
 
 
 Type = tuple[Arm, ...]

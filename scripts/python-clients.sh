@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs boto3, the AWS CLI and the documented Python and shell examples against an emulator (its path is the argument,
 # target/debug/cloudcontrol-emulator without it). The clients are pinned in tests/python/requirements.txt and kept under target/.
-# Without Python 3.10 or a package index it says so and ends well, unless PYTHON_CLIENTS=required.
+# Without Python 3.14 or a package index it says so and ends well, unless PYTHON_CLIENTS=required.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -16,8 +16,8 @@ skip() {
 
 emulator=$(realpath "${1:-${CARGO_TARGET_DIR:-target}/debug/cloudcontrol-emulator}")
 [ -x "$emulator" ] || { echo "python-clients: $emulator is not there; run cargo build -p emulator" >&2; exit 1; }
-python3 -c 'import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 10))' 2>/dev/null \
-    || skip "there is no python3 with version 3.10 or later, venv and pip"
+python3 -c 'import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 14))' 2>/dev/null \
+    || skip "there is no python3 with version 3.14 or later, venv and pip"
 
 requirements=tests/python/requirements.txt
 venv=${CARGO_TARGET_DIR:-target}/python-clients

@@ -5,7 +5,7 @@
 # usage: reference.sh build [SERVICES] | check | types
 set -euo pipefail
 cd "$(dirname "$0")/.."
-command -v npm >/dev/null || { echo "reference: npm not found; install Node.js 20 or later" >&2; exit 1; }
+command -v npm >/dev/null || { echo "reference: npm not found; install Node.js 26 or later" >&2; exit 1; }
 tool=tools/reference
 if ! cmp -s $tool/package-lock.json $tool/node_modules/installed.json; then
   [ ! -t 2 ] || echo "reference: installing Eleventy, Pagefind and the tools of their tests (once)" >&2

@@ -72,24 +72,24 @@ for tool; do
       provide pulumi-test-language yaml-host github.com/pulumi/pulumi/pkg/v3/testing/pulumi-test-language github.com/pulumi/pulumi/pkg/v3 \
         github.com/pulumi/pulumi/sdk/v3/go/common/version.Version ;;
     pulumi-session)
-      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
+      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.27" >&2; exit 1; }
       version=$(pinned_version pulumi-cli github.com/pulumi/pulumi/pkg/v3)
       scripts/go.sh -C tools/pulumi-cli build -ldflags "-s -w -X github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=$version" \
         -o "$out/pulumi-session" ./session ;;
     gen-sdk)
-      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26, or use \`pulumi package gen-sdk\` (tools/gen-sdk/README.md)" >&2; exit 1; }
+      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.27, or use \`pulumi package gen-sdk\` (tools/gen-sdk/README.md)" >&2; exit 1; }
       # Go builds nothing when nothing has changed; only the first build deserves a word.
       [ -x "$out/gen-sdk" ] || echo "tools: building gen-sdk from tools/gen-sdk (a few minutes, once)"
       scripts/go.sh -C tools/gen-sdk build -ldflags "-s -w" -o "$out/gen-sdk" . ;;
     gen-java)
-      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
+      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.27" >&2; exit 1; }
       [ -x "$out/gen-java" ] || echo "tools: building gen-java from tools/gen-java (a few minutes, once)"
       scripts/go.sh -C tools/gen-java build -ldflags "-s -w" -o "$out/gen-java" . ;;
     pulumi-language-java)
       provide pulumi-language-java gen-java github.com/pulumi/pulumi-java/pkg/cmd/pulumi-language-java github.com/pulumi/pulumi-java \
         github.com/pulumi/pulumi-java/pkg/version.Version ;;
     bind-pcl)
-      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
+      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.27" >&2; exit 1; }
       scripts/go.sh -C tools/gen-sdk build -ldflags "-s -w" -o "$out/bind-pcl" ./bind-pcl ;;
     *) echo "tools: unknown tool $tool" >&2; exit 2 ;;
   esac

@@ -44,7 +44,7 @@ jobs:
           cache: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - uses: actions/cache@v4
         with:
           # Not all of `target`: the checks leave parts of the recordings there, and forks can read the cache.
@@ -92,10 +92,10 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - name: Build the shipped programs
         run: |
           cargo run --locked --package codegen -- generate

@@ -25,7 +25,7 @@ jobs:
           cache-dependency-path: tools/*/go.sum
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - uses: ./.github/actions/facts
         id: facts
         continue-on-error: true

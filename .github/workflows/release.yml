@@ -32,7 +32,7 @@ jobs:
           cache-dependency-path: tools/*/go.sum
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - uses: ./.github/actions/facts
         with:
           repository: ${{ vars.FACTS_REPOSITORY }}
@@ -60,10 +60,10 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - name: Run the steps of `make dist`, as Windows has no make
         run: |
           scripts/build-dist.sh --strict

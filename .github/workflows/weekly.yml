@@ -28,7 +28,7 @@ jobs:
           cache-dependency-path: tools/*/go.sum
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - uses: ./.github/actions/facts
         with:
           repository: ${{ vars.FACTS_REPOSITORY }}
@@ -53,7 +53,7 @@ jobs:
           cache-dependency-path: tools/*/go.sum
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - run: make provider && bin/pulumi-resource-aws-native --version
       - run: FACTS='' STAGE=lint,test,slow .ci/run
 
@@ -75,7 +75,7 @@ jobs:
           cache-dependency-path: tools/*/go.sum
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - name: Build the last release, whose faults are not regressions
         run: |
           git worktree add --detach "$RUNNER_TEMP/released" "$(sed -n 's/^RELEASED=//p' .ci/run)"

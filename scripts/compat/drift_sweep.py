@@ -41,7 +41,7 @@ class TrialId(NamedTuple):
     path: str
 
     @staticmethod
-    def of(trial: Trial) -> "TrialId":
+    def of(trial: Trial) -> TrialId:
         return TrialId(trial.recording.name, trial.history, trial.change.kind, "/".join(map(str, trial.change.path)))
 
 

@@ -24,7 +24,6 @@ from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor
 from itertools import chain
 from pathlib import Path
-from typing import TypeVar
 
 import live_models
 import wire
@@ -43,8 +42,6 @@ WORKERS = 2
 # The metadata in FACTS takes this table's local key schema for an object, so a Go provider built with it rejects the program.
 PEER_REJECTS = "DynamoDB.Table.Classic397C6F85"
 
-Result = TypeVar("Result")
-
 
 def load(facts: Path, only: str) -> list[tuple[Json, Schema]]:
     live_models.load_facts(facts)
@@ -56,14 +53,14 @@ def load(facts: Path, only: str) -> list[tuple[Json, Schema]]:
     return [(row, schemas[row["type"]]) for row in rows]
 
 
-def run(task: Callable[[Resource, Schema], Result], binary: Path, facts: Path, only: str) -> list[Result]:
+def run[Result](task: Callable[[Resource, Schema], Result], binary: Path, facts: Path, only: str) -> list[Result]:
     """Runs a task on every recording, with one provider process per worker."""
     with ProcessPoolExecutor(WORKERS) as pool:
         shares = pool.map(functools.partial(run_share, task, binary, facts, only), range(WORKERS))
         return [result for share in shares for result in share]
 
 
-def run_share(
+def run_share[Result](
     task: Callable[[Resource, Schema], Result], binary: Path, facts: Path, only: str, worker: int
 ) -> list[Result]:
     recordings, results = load(facts, only)[worker::WORKERS], []

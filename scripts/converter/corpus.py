@@ -10,14 +10,10 @@ from collections.abc import Callable, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TypeVar
 
 ROOT = Path(__file__).resolve().parents[2]
 TOOLS = ROOT / "bin/tools"
 SUFFIXES = (".json", ".yaml", ".yml")
-
-Item = TypeVar("Item")
-Result = TypeVar("Result")
 
 
 @dataclass(frozen=True)
@@ -83,7 +79,7 @@ def _shuffled(cases: Iterable[Case], seed: int) -> list[Case]:
     return sorted(cases, key=lambda case: hashlib.sha256(f"{seed} {case.name}".encode()).digest())
 
 
-def in_parallel(label: str, function: Callable[[Item], Result], items: Sequence[Item]) -> list[Result]:
+def in_parallel[Item, Result](label: str, function: Callable[[Item], Result], items: Sequence[Item]) -> list[Result]:
     """Maps `function` over `items` with a thread per core, and shows progress on a terminal."""
     results = []
     pool = ThreadPoolExecutor(os.cpu_count())

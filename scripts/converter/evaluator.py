@@ -112,7 +112,7 @@ class Template:
         arguments = (self._created, self.parameters, self.conditions, self.section("Mappings"), STACK_NAME, STACK_ID)
         try:
             value = self._in_engine(lambda: engine._resolve_refs(node, *arguments))
-        except (ValueError, TypeError, LookupError, AttributeError):
+        except ValueError, TypeError, LookupError, AttributeError:
             return UNKNOWN
         return None if value is engine._NO_VALUE else self._dereference(value)
 

@@ -26,6 +26,7 @@ def edit_each(sandbox: Sandbox, aws: Emulator) -> tuple[int, list[str]]:
     while True:
         # Nodes keep the style of each scalar, which YAML 1.1 and 1.2 would read differently.
         document = yaml.compose(original)
+        assert document is not None
         edited = set()
         for key, declaration in _members(_members(document)["resources"]).items():
             members = _members(declaration)

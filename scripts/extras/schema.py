@@ -98,7 +98,7 @@ def properties(owner: Spec, key: str = "properties", required_key: str = "requir
 def entry(schema: Spec, section: str, token: str) -> Spec:
     try:
         found: Spec = schema[section][token]
-    except (KeyError, TypeError):
+    except KeyError, TypeError:
         raise ValueError(f"the schema lacks {token}; pass the whole schema of this provider") from None
     return found
 

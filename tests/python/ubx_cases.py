@@ -64,7 +64,7 @@ class Run:
         assert len(ended) == sum(event.resource.status == 1 for event in events), events
         assert events[-1].summary.success == (not self.error), events
 
-    def expect(self, *operations: str) -> "Run":
+    def expect(self, *operations: str) -> Run:
         assert (self.operations, self.error, self.has_errors) == (sorted(operations), "", False), vars(self)
         return self
 

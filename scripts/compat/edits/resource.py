@@ -48,7 +48,7 @@ class Resource:
         # The state after the last successful update.
         self.updated: State | None = None
 
-    def reading(self, read_back: Callable[[Json], Json], secrets: tuple[str, ...] = ()) -> "Resource":
+    def reading(self, read_back: Callable[[Json], Json], secrets: tuple[str, ...] = ()) -> Resource:
         """The same resource with a read handler that alters every model, and with some strings of the program marked as secret."""
         other = copy.copy(self)
         other.live, other.first_read, other.read_back = read_back(self.live), read_back(self.first_read), read_back
@@ -57,13 +57,13 @@ class Resource:
             other.secrets, other.checked = secrets, {}
         return other
 
-    def changed_to(self, live: Json) -> "Resource":
+    def changed_to(self, live: Json) -> Resource:
         """The same resource after a change in AWS."""
         other = copy.copy(self)
         other.live = live
         return other
 
-    def ignoring(self, path: Steps) -> "Resource":
+    def ignoring(self, path: Steps) -> Resource:
         """The same resource with a path of the program in `ignoreChanges`, with `*` for each index."""
         only: Any = get(self.program, path)
         for step in reversed(path):

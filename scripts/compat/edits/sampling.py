@@ -2,11 +2,8 @@
 
 import hashlib
 from collections.abc import Iterable
-from typing import TypeVar
-
-Candidate = TypeVar("Candidate")
 
 
-def shuffled(seed: str, candidates: Iterable[Candidate]) -> list[Candidate]:
+def shuffled[Candidate](seed: str, candidates: Iterable[Candidate]) -> list[Candidate]:
     """The order is the same in every run, and that of two candidates does not depend on the others."""
     return sorted(candidates, key=lambda candidate: hashlib.sha256(f"{seed} {candidate}".encode()).digest())

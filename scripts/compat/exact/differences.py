@@ -112,7 +112,7 @@ def between_lists(old: list[Any], new: list[Any], path: Steps) -> Iterator[Diffe
 def between_strings(old: str, new: str, path: Steps) -> Iterator[Difference]:
     try:
         documents = [json.loads(text) for text in (old, new)]
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         documents = []
     if documents and all(isinstance(document, dict | list) for document in documents):
         yield from list(differences(documents[0], documents[1], path)) or [

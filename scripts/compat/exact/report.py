@@ -35,7 +35,7 @@ class Kind(NamedTuple):
     edit: str
 
     @staticmethod
-    def of(difference: Difference) -> "Kind":
+    def of(difference: Difference) -> Kind:
         steps, change, old, new = difference
         value = new if change == Change.ADDED else old
         # A request, a message or a detail is an object whose only key is its kind.

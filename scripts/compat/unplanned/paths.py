@@ -10,7 +10,7 @@ from edits.documents import Steps
 def at(document: Any, path: Steps) -> Any:
     try:
         return live_models.value_at(document, path)
-    except (LookupError, TypeError):
+    except LookupError, TypeError:
         return GONE
 
 

@@ -92,7 +92,7 @@ class Resource:
         twin = Entry(at(declared, path), at(live, live_path))
         return None if twin.declared in at(self.recording.declared, path[:-1]) else twin
 
-    def with_first_entry(self, path: Steps, live_path: Steps, entry: Entry) -> "Resource":
+    def with_first_entry(self, path: Steps, live_path: Steps, entry: Entry) -> Resource:
         """A copy in which the given list starts with another entry."""
         recording = copy.copy(self.recording)
         recording.declared = changed(recording.declared, path, [entry.declared, *at(recording.declared, path)])

@@ -11,5 +11,5 @@ for example in "$examples"/*; do
     mkdir "$work/$name"
     sed "1s/.*/package $name;/" "$example/MyStack.java" >"$work/$name/App.java"
 done
-javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 --release 17 -encoding UTF-8 -proc:none -implicit:none \
+javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 --release 25 -encoding UTF-8 -proc:none -implicit:none \
     -sourcepath "$sdk/src/main/java" -d "$work" "$work"/*/App.java
