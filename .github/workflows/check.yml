@@ -53,9 +53,7 @@ jobs:
             ~/.cargo/registry/cache
             ~/.cargo/registry/index
             ~/go/pkg/mod/cache/download
-            target/debug/.fingerprint
             target/debug/build
-            target/debug/deps
           key: ${{ matrix.stage }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.toml', '*/Cargo.toml', 'Cargo.lock', 'scripts/test-rustc.sh', 'tools/*/go.sum') }}
       - if: matrix.has-recordings
         uses: ./.github/actions/facts

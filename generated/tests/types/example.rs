@@ -21,7 +21,7 @@ impl Drop for Emulator {
 fn built(name: &str) -> PathBuf {
     let test = std::env::current_exe().unwrap();
     let default_folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/debug");
-    let folders = test.ancestors().take(3).chain([default_folder.as_path()]);
+    let folders = test.ancestors().take(6).chain([default_folder.as_path()]);
     folders.map(|folder| folder.join(name)).find(|path| path.is_file()).expect("run this test with `make test`")
 }
 

@@ -17,7 +17,8 @@ pub fn built(name: &str) -> Result<PathBuf> {
     let program = std::env::current_exe().context("finding the running program")?;
     // With Cargo's `build.build-dir`, test executables are stored apart from the workspace's binaries.
     let default_folder = repository().join("target/debug");
-    let folders = program.ancestors().skip(1).take(2).chain([default_folder.as_path()]);
+    // A test runs from `PROFILE/build/PACKAGE/HASH/out`.
+    let folders = program.ancestors().skip(1).take(5).chain([default_folder.as_path()]);
     match folders.map(|folder| folder.join(name)).find(|path| path.is_file()) {
         Some(path) => Ok(path),
         None => bail!("{name} is not built; run `cargo build --workspace`"),

@@ -368,7 +368,7 @@ patch:
         };
         check("", "c.yaml:1:1: ");
         check("[]", "c.yaml:1:1: ");
-        check("type: A\nreason: r\nlink: l\n", "c.yaml:3:1: missing field `patch`");
+        check("type: A\nreason: r\nlink: l\n", "c.yaml:1:1: missing field `patch`");
         check("type: A\nx: 1\n", "c.yaml:2:1: unknown field `x`");
         check("type: A\nreason: r\nlink: l\npatch: [{op: remove, path: a}]\n", "c.yaml:4:9: ");
         check("type: A\nreason: r\nlink: l\npatch: [{op: destroy, path: /a}]\n", "c.yaml:4:10: ");

@@ -128,7 +128,7 @@ mod tests {
         let check = |text: &str, expected: &str| {
             assert_eq!(read::<Cage>("zoo.yaml", text).unwrap_err().to_string(), expected);
         };
-        check("name: x\nlegs: 4\n", "zoo.yaml:2:1: unknown field `legs`, expected one of name, animals");
+        check("name: x\nlegs: 4\n", "zoo.yaml:2:1: unknown field `legs`, expected `name` or `animals`");
         check("name: x\nname: y\n", "zoo.yaml:2:1: duplicate mapping key `name` is not allowed here");
         check("name: [x]\n", "zoo.yaml:1:7: expected string scalar");
         check("name: x\n---\nname: y\n", "zoo.yaml:3:1: only single YAML document expected but multiple found");

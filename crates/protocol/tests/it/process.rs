@@ -2,7 +2,6 @@
 #![cfg(unix)]
 
 use std::io::{BufRead, BufReader, Read};
-use std::path::PathBuf;
 use std::process::{Child, ChildStdout, Command, Stdio};
 use std::time::{Duration, Instant};
 
@@ -16,9 +15,8 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(30);
 /// The example `tiny_plugin`, which cargo builds before it runs tests.
 fn command(arguments: &[&str]) -> Command {
     let test = std::env::current_exe().unwrap();
-    let profile: PathBuf = test.parent().unwrap().parent().unwrap().into();
-    let plugin = profile.join("examples/tiny_plugin");
-    assert!(plugin.exists(), "build it first: cargo build -p protocol --example tiny_plugin");
+    let plugin = test.ancestors().map(|folder| folder.join("examples/tiny_plugin")).find(|path| path.is_file());
+    let plugin = plugin.expect("build it first: cargo build -p protocol --example tiny_plugin");
     let mut command = Command::new(plugin);
     command.args(arguments).env_remove("PULUMI_PLUGIN_LISTEN_ADDRESS").stdin(Stdio::null());
     command

@@ -2,8 +2,10 @@
 
 use crate::support::provider;
 
+use std::future::poll_fn;
 use std::io::{self, Cursor, Read};
 use std::net::SocketAddr;
+use std::pin::Pin;
 
 use protocol::MAX_MESSAGE_BYTES;
 use protocol::engine::EngineClient;
@@ -15,6 +17,7 @@ use protocol::schema::{SchemaText, WithSchema};
 use provider::TinyProvider;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
+use tonic::codegen::{Body as _, Service as _, http};
 use tonic::transport::Channel;
 use tonic::{Code, Status};
 
@@ -118,7 +121,20 @@ async fn a_schema_request_is_read() {
 async fn an_unreadable_schema_is_an_error() {
     let broken = || Cursor::new(vec![b'x'; 100_000]).chain(BrokenReader);
     let mut running = with_schema(move |_| Ok(SchemaText::new(200_000, broken()))).await;
-    let status = running.client.get_schema(GetSchemaRequest::default()).await.unwrap_err();
+    assert_eq!(running.client.get_schema(GetSchemaRequest::default()).await.unwrap_err().code(), Code::Internal);
+
+    // After a truncated message, tonic's client ignores the trailers.
+    let empty_message = tonic::body::Body::new("\0".repeat(5));
+    let request = http::Request::post("/pulumirpc.ResourceProvider/GetSchema").body(empty_message).unwrap();
+    poll_fn(|context| running.channel.poll_ready(context)).await.unwrap();
+    let mut body = running.channel.call(request).await.unwrap().into_body();
+    let trailers = loop {
+        let frame = poll_fn(|context| Pin::new(&mut body).poll_frame(context)).await.unwrap().unwrap();
+        if let Ok(trailers) = frame.into_trailers() {
+            break trailers;
+        }
+    };
+    let status = Status::from_header_map(&trailers).unwrap();
     assert_eq!((status.code(), status.message()), (Code::Internal, "failure loading schema"));
 }
 
