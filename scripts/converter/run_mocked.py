@@ -3,6 +3,7 @@
 Runs a Python program under Pulumi's mocks, and writes the inputs of its resources to INPUTS. See languages.py for MOCKS.
 """
 
+import asyncio
 import json
 import runpy
 import sys
@@ -30,6 +31,7 @@ class Recorder(pulumi.runtime.Mocks):
 
 def main(program: str, mocks: str, inputs: str) -> None:
     recorder = Recorder(json.loads(Path(mocks).read_text()))
+    asyncio.set_event_loop(asyncio.new_event_loop())
     pulumi.runtime.set_mocks(recorder, project="project", stack="dev", preview=False)
     pulumi.runtime.set_all_config(recorder.mocks["config"])
     sys.path.insert(0, program)

@@ -4,6 +4,7 @@ Passes the outputs of imported resources to the Python SDK on the path, as the e
 STATES is a file with each resource's token, id and outputs by name. A resource's `get` function gets the same outputs.
 """
 
+import asyncio
 import importlib
 import inspect
 import json
@@ -39,6 +40,7 @@ def decode(name: str, state: dict[str, Any]) -> None:
 
 def main(states: dict[str, Any]) -> None:
     mocks, errors = Read(), {}
+    asyncio.set_event_loop(asyncio.new_event_loop())
     pulumi.runtime.set_mocks(mocks, project="project", stack="dev", preview=False)
     for name, state in states.items():
         mocks.outputs = state["outputs"]

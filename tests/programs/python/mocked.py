@@ -1,5 +1,6 @@
 """Runs a Python file on the engine's mocks, and prints the number of resources that it declares."""
 
+import asyncio
 import runpy
 import sys
 from typing import Any
@@ -23,6 +24,7 @@ def program() -> None:
     runpy.run_path(sys.argv[1])
 
 
+asyncio.set_event_loop(asyncio.new_event_loop())
 pulumi.runtime.set_mocks(Counter())
 program()
 print(len(names))

@@ -1,5 +1,7 @@
 """Uses the installed Python SDK: what goes to the engine has the names of the package schema."""
 
+import asyncio
+
 import pulumi
 
 import pulumi_aws_native as aws
@@ -20,6 +22,7 @@ class Recorder(pulumi.runtime.Mocks):
 
 
 recorder = Recorder()
+asyncio.set_event_loop(asyncio.new_event_loop())
 pulumi.runtime.set_mocks(recorder, project="check", stack="sdk")
 
 
