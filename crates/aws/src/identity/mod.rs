@@ -143,8 +143,12 @@ fn base_config(
     client: SharedHttpClient,
 ) -> SdkConfig {
     let timeouts = TimeoutConfig::builder().connect_timeout(CONNECT_TIMEOUT).operation_attempt_timeout(ATTEMPT_TIMEOUT);
+    // With `latest`, an update of the SDK would change the documented retries. Later versions wait a twentieth as long
+    // before a retry, and repeat a call with an expired web identity token until the attempts run out.
+    #[expect(deprecated, reason = "every version but the latest is")]
+    let behavior = BehaviorVersion::v2026_01_12();
     let mut builder = SdkConfig::builder()
-        .behavior_version(BehaviorVersion::latest())
+        .behavior_version(behavior)
         .sleep_impl(TokioSleep::new())
         .time_source(SystemTimeSource::new())
         .http_client(client)
