@@ -29,11 +29,15 @@ until [ -f ready.json ]; do
 done
 endpoint=$(sed 's/.*"url":"\([^"]*\)".*/\1/' ready.json)
 
+# Pulumi's library waits by keeping one thread of the common pool busy. On two cores, Java 25 has no other.
+threads=-Djava.util.concurrent.ForkJoinPool.common.parallelism=4
+
 # An empty environment, so that none of the user's AWS or Pulumi settings applies.
 cli() {
     # shellcheck disable=SC2086 # Each line of $shared is one argument.
     env -i PATH="$PATH" HOME="$work" PULUMI_HOME="$work/home" PULUMI_BACKEND_URL="file://$work" PULUMI_CONFIG_PASSPHRASE=test \
-        $shared AWS_ENDPOINT_URL="$endpoint" pulumi --non-interactive "$@" >output 2>&1 || { cat output >&2; return 1; }
+        $shared AWS_ENDPOINT_URL="$endpoint" JAVA_TOOL_OPTIONS="$threads" \
+        pulumi --non-interactive "$@" >output 2>&1 || { cat output >&2; return 1; }
 }
 cli stack init test
 cli up --yes --skip-preview
