@@ -2,7 +2,9 @@ package main
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -41,11 +43,24 @@ func TestTextNeverBecomesCode(t *testing.T) {
 func TestChecksRejectUnescapedText(t *testing.T) {
 	for _, l := range languages {
 		t.Run(l.name, func(t *testing.T) {
-			if sdkError(t, awkwardSpec(), l.name, syntaxChecks[l.name]) == "" {
+			check := syntaxChecks[l.name]
+			if l.name == "java" {
+				check = checkJavaWithUnescapedText
+			}
+			if sdkError(t, awkwardSpec(), l.name, check) == "" {
 				t.Errorf("the %s SDK should be rejected", l.name)
 			}
 		})
 	}
+}
+
+// Java's generator escapes all of these strings itself, so this adds a file in which one is not escaped.
+func checkJavaWithUnescapedText(t *testing.T, folder string) string {
+	source := []byte(`/** Text \u002a\u002f )] */ class Unescaped {}`)
+	if err := os.WriteFile(filepath.Join(folder, "src/main/java/Unescaped.java"), source, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return syntaxChecks["java"](t, folder)
 }
 
 // awkwardSpec uses each awkward string in every kind of description and deprecation message, and as an enum value.
