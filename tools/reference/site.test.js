@@ -79,8 +79,9 @@ describe("in Chromium", () => {
     const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
     return browser.newPage({ baseURL: `http://127.0.0.1:${port}/`, ...options });
   };
+  // The hits load in any order, and each has its link only then.
   /** @type {(page: import("playwright-core").Page) => import("playwright-core").Locator} */
-  const firstHit = (page) => page.locator(".pagefind-ui__result-link").first();
+  const firstHit = (page) => page.locator(".pagefind-ui__result").first().getByRole("link");
   /** @type {(page: import("playwright-core").Page, id: string) => Promise<void>} */
   const assertShown = async (page, id) => {
     await page.waitForURL((url) => url.hash === `#${id}`);
