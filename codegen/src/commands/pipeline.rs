@@ -295,11 +295,10 @@ impl Run {
         documents.retain(|cfn_type, _| bundled.contains(cfn_type.as_str()));
         let schemas = documents.into_iter().map(|(cfn_type, document)| (cfn_type, document.text));
         let rendered = [changes, &[rules.output()]].concat();
-        let input = emit::Input { types, ..emit::Input::of(&output, &rendered) };
+        let around: emit::Around<'_> = &|part, work| _ = stages.stage(part, work, |bytes| *bytes);
+        let input = emit::Input { types, download_url, around, ..emit::Input::of(&output, &rendered) };
         let busy = console.busy("printing");
-        let files = emit::emit_with_download_url(input, download_url, schemas, &|part, work| {
-            stages.stage(part, work, |bytes| *bytes);
-        });
+        let files = emit::emit(input, schemas);
         busy.finish_and_clear();
         // Freeing the package takes longer than writing the files, and the process ends after that.
         std::mem::forget(output);

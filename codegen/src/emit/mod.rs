@@ -35,7 +35,7 @@ const ZSTD_LEVEL: i32 = 6;
 const PACKAGE_WINDOW_LOG: u32 = 23;
 
 /// The data to render.
-#[derive(Debug, Clone, Copy)]
+#[derive(Clone, Copy)]
 pub struct Input<'a> {
     /// Runtime metadata of every supported type.
     pub resources: &'a [model::Resource],
@@ -51,6 +51,10 @@ pub struct Input<'a> {
     pub changes: &'a [OutputFile],
     /// Whether to emit the typed modules.
     pub types: bool,
+    /// The package schema's `pluginDownloadURL`.
+    pub download_url: Option<&'a str>,
+    /// Runs each stage, so that the caller can time it.
+    pub around: Around<'a>,
 }
 
 impl<'a> Input<'a> {
@@ -64,6 +68,8 @@ impl<'a> Input<'a> {
             report: &output.report,
             changes,
             types: true,
+            download_url: None,
+            around: &|_, work| _ = work(),
         }
     }
 }
@@ -144,48 +150,19 @@ pub type SchemaText = (String, String);
 
 /// Renders the output files of the `generated` crate, sorted by path. `schemas` must be sorted by type name.
 ///
-/// # Errors
-///
-/// [`EmitError`] names the offending resource, if there is one.
-pub fn emit(input: Input<'_>, schemas: impl Iterator<Item = SchemaText> + Send) -> Result<Vec<OutputFile>, EmitError> {
-    emit_around(input, schemas, &|_, work| {
-        work();
-    })
-}
-
-/// Like [`emit`], but runs each stage through `around` so that the caller can time it.
-///
 /// Two threads each compress a file, and then share the typed modules. A third is not worth its memory.
 ///
 /// # Errors
 ///
 /// [`EmitError`] names the offending resource, if there is one.
-pub(crate) fn emit_around(
-    input: Input<'_>,
-    schemas: impl Iterator<Item = SchemaText> + Send,
-    around: Around<'_>,
-) -> Result<Vec<OutputFile>, EmitError> {
-    emit_with_download_url(input, None, schemas, around)
-}
-
-/// Like [`emit_around`], and sets the package schema's `pluginDownloadURL`.
-///
-/// # Errors
-///
-/// [`EmitError`] names the offending resource, if there is one.
-pub fn emit_with_download_url(
-    input: Input<'_>,
-    url: Option<&str>,
-    schemas: impl Iterator<Item = SchemaText> + Send,
-    around: Around<'_>,
-) -> Result<Vec<OutputFile>, EmitError> {
-    let package = input.package.with_download_url(url);
+pub fn emit(input: Input<'_>, schemas: impl Iterator<Item = SchemaText> + Send) -> Result<Vec<OutputFile>, EmitError> {
+    let package = input.package.with_download_url(input.download_url);
     let entries = names::entries(input.resources)?;
     let mut schemas = Some(schemas);
 
     let stage = |name, render: Render<'_>| {
         let mut result = Ok(Vec::new());
-        around(name, &mut || {
+        (input.around)(name, &mut || {
             result = render();
             result.iter().flatten().map(|file: &OutputFile| file.bytes.len()).sum()
         });
@@ -286,10 +263,7 @@ mod tests {
         let schemas = ["AWS::S3::Bucket", "AWS::SQS::Queue"].map(|cfn_type| (cfn_type.to_owned(), "{}".to_owned()));
         let nothing = crate::generate(crate::Input::new(Vec::new()));
         let emit = |resources: &[model::Resource]| {
-            let (package, skips, report) = (&nothing.package, &nothing.skips, &nothing.report);
-            let availability = &nothing.availability;
-            let input = Input { resources, package, availability, skips, report, changes: &[], types: true };
-            super::emit(input, schemas.clone().into_iter()).unwrap()
+            super::emit(Input { resources, ..Input::of(&nothing, &[]) }, schemas.clone().into_iter()).unwrap()
         };
         let files = emit(&resources);
         let paths: Vec<&str> = files.iter().map(|file| file.path.as_str()).collect();
