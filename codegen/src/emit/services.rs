@@ -40,7 +40,7 @@ fn emit_service(entries: &[Entry<'_>]) -> Result<OutputFile, EmitError> {
         #![doc = #doc]
         //!
         //! Each is a table of integers into one string, so that the provider parses and relocates nothing at startup.
-        //! To read one, run `target/debug/pulumi-gen-aws-native show AWS::S3::Bucket`; its `export metadata` prints all.
+        //! `target/debug/pulumi-gen-aws-native export metadata` prints them as JSON.
         use metadata::view::Record;
     });
     for entry in entries {
@@ -123,8 +123,7 @@ mod tests {
              //!\n\
              //! Each is a table of integers into one string, so that the provider parses and relocates nothing at \
                  startup.\n\
-             //! To read one, run `target/debug/pulumi-gen-aws-native show AWS::S3::Bucket`; its `export metadata` \
-                 prints all.\n\
+             //! `target/debug/pulumi-gen-aws-native export metadata` prints them as JSON.\n\
              use metadata::view::Record;\n\
              /// CloudFormation type `AWS::SQS::Queue`, Pulumi token `aws-native:sqs:Queue`.\n\
              pub static QUEUE: Record = Record::new(\n    \
