@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use tests::harness::binaries::{built, repository};
 use tests::scenarios::bench::generator::{Run, printed, run};
 use tests::scenarios::bench::table::Row;
@@ -11,11 +11,13 @@ use crate::rounds::combine;
 
 const GENERATOR: &str = "pulumi-gen-aws-native";
 const GO_SCHEMAS: &str = "src/aws-cloudformation-schema";
+const GO_OUTPUT: &str = "provider/cmd/pulumi-resource-aws-native/schema.json.gz";
 /// What the Go generator needs in the peer's folder.
-pub(crate) const PEER_PATHS: [&str; 5] = [
+pub(crate) const PEER_PATHS: [&str; 6] = [
     GENERATOR,
     GO_SCHEMAS,
     "src/meta",
+    "src/aws-cfn-autoname-overlay.json",
     "src/aws-cloudformation-user-guide/doc_source",
     "src/aws-cloudformation-docs/CloudFormationDocumentation.json",
 ];
@@ -38,7 +40,7 @@ pub(crate) fn measure(peer: Option<&Path>, runs: usize) -> Result<(Vec<Row>, Str
         full.push(run(&generator, &arguments, &root)?);
         unchanged.push(run(&generator, &arguments, &root)?);
         std::fs::remove_dir_all(&out)?;
-        go.extend(peer.map(|peer| run(&peer.join(GENERATOR), &GO_ARGUMENTS, &peer.join("src"))).transpose()?);
+        go.extend(peer.map(run_go).transpose()?);
         // The Go generator emits no typed modules.
         untyped.push(run(&generator, &with(&["--without-types"]), &root)?);
         std::fs::remove_dir_all(&out)?;
@@ -53,4 +55,19 @@ pub(crate) fn measure(peer: Option<&Path>, runs: usize) -> Result<(Vec<Row>, Str
         row("generator, peak memory (MiB)", &full, |run| run.mebibytes),
     ];
     Ok((rows, printed(&generator, &with(&["--timings"]), &root)?))
+}
+
+/// Runs the Go generator, which exits with 0 after some errors.
+fn run_go(peer: &Path) -> Result<Run> {
+    let folder = peer.join("src");
+    let modified = || std::fs::metadata(folder.join(GO_OUTPUT)).and_then(|file| file.modified()).ok();
+    let before = modified();
+    let run = run(&peer.join(GENERATOR), &GO_ARGUMENTS, &folder)?;
+    ensure!(
+        modified() != before,
+        "the Go generator did not write {GO_OUTPUT}; for its message, run `../{GENERATOR} {}` in {}",
+        GO_ARGUMENTS.join(" "),
+        folder.display()
+    );
+    Ok(run)
 }

@@ -11,7 +11,7 @@
 //! |---|---|
 //! | `pulumi-resource-aws-native` | The Go provider |
 //! | `pulumi-gen-aws-native` | Its generator |
-//! | `src/` | Its source, including `aws-cloudformation-schema` and `meta`. The benchmark writes to this folder |
+//! | `src/` | Its source, including the schemas, `meta` and the overlay file. The benchmark writes to this folder |
 //! | `aws-cloudformation-user-guide/doc_source` in `src/` | An empty folder |
 //! | `CloudFormationDocumentation.json` in `src/aws-cloudformation-docs` | `{"Types":{}}` |
 //!
