@@ -90,11 +90,11 @@ impl Provider {
                 self.warn(&request.urn, unsupported_types::warning(*resource_type).as_slice()).await;
                 let lifecycle = self.lifecycle(resource_type, configured);
                 if let Some((stack, plan)) = stack.zip(replaced) {
-                    let checked = lifecycle.check(check.clone(), settings, absent).map_err(failed)?;
+                    let checked = lifecycle.check(&mut check.clone(), settings, absent).map_err(failed)?;
                     let decision = Box::pin(stack.check_replacement(resource_type, &check.urn, plan, &checked));
                     check.olds = decision.await.map_err(failed)?.unwrap_or_default();
                 }
-                lifecycle.check_in_place(&mut check, settings, absent)
+                lifecycle.check(&mut check, settings, absent)
             }
             Kind::Extension(extension) => {
                 extension.check(&mut check, settings, configured.map(|configured| configured.records()))

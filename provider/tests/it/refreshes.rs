@@ -66,10 +66,10 @@ impl Version {
 
     fn check(&self, inputs: &Json, settings: &Settings) -> CheckResult {
         let news = props(inputs.clone());
-        let request =
+        let mut request =
             CheckRequest { urn: urn("cage"), olds: value::Map::new(), news, random_seed: vec![0; 32], naming: None };
         let schema = Schema::parse(&self.document).map(std::sync::Arc::new);
-        Lifecycle::new(self.resource, &schema, None).check(request, settings, None).unwrap()
+        Lifecycle::new(self.resource, &schema, None).check(&mut request, settings, None).unwrap()
     }
 
     /// What users can observe for each input, and for each change from one to another.
@@ -213,11 +213,13 @@ fn marks_and_limits_follow_aws_where_cfn_lint_differs() {
     }
 
     let news = props(json!({"name": "app", "engineType": "microfocus", "definition": {"content": "a".repeat(7000)}}));
-    let request = CheckRequest { urn: urn("a"), olds: value::Map::new(), news, random_seed: vec![0; 32], naming: None };
+    let mut request =
+        CheckRequest { urn: urn("a"), olds: value::Map::new(), news, random_seed: vec![0; 32], naming: None };
     let schema = crate::support::calls::embedded_schema("AWS::M2::Application").and_then(|text| Schema::parse(&text));
     let schema = schema.map(std::sync::Arc::new);
-    let checked =
-        Lifecycle::new(resource("m2:Application"), &schema, None).check(request, &Settings::default(), None).unwrap();
+    let checked = Lifecycle::new(resource("m2:Application"), &schema, None)
+        .check(&mut request, &Settings::default(), None)
+        .unwrap();
     assert!(schema.is_some() && checked.warnings.is_empty() && checked.failures.is_empty(), "{:?}", checked.warnings);
 }
 

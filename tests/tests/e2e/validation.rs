@@ -12,7 +12,7 @@ fn diagnostics(token: &str, news: Map) -> Vec<String> {
     let resource = generated::resource(token).unwrap();
     let schemas = Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
     let schema = Schema::parse(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();
-    let request = CheckRequest {
+    let mut request = CheckRequest {
         urn: Urn::new("dev", "test", None, token, "thing").unwrap(),
         olds: Map::new(),
         news,
@@ -20,7 +20,7 @@ fn diagnostics(token: &str, news: Map) -> Vec<String> {
         naming: None,
     };
     let schema = Some(std::sync::Arc::new(schema));
-    let response = Lifecycle::new(resource, &schema, None).check(request, &Settings::default(), None).unwrap();
+    let response = Lifecycle::new(resource, &schema, None).check(&mut request, &Settings::default(), None).unwrap();
     response.failures.into_iter().map(|failure| failure.reason).chain(response.warnings).collect()
 }
 
@@ -101,7 +101,7 @@ fn agrees_with_json_schema_vectors() {
             ("assumeRolePolicyDocument".to_owned(), value::json::from_json(&instance)),
             ("roleName".to_owned(), "r".into()),
         ]);
-        let request = CheckRequest {
+        let mut request = CheckRequest {
             urn: Urn::new("dev", "test", None, resource.token(), "thing").unwrap(),
             olds: Map::new(),
             news,
@@ -109,7 +109,7 @@ fn agrees_with_json_schema_vectors() {
             naming: None,
         };
         let schema = Some(std::sync::Arc::new(schema));
-        let response = Lifecycle::new(resource, &schema, None).check(request, &Settings::default(), None).unwrap();
+        let response = Lifecycle::new(resource, &schema, None).check(&mut request, &Settings::default(), None).unwrap();
         count += 1;
         if response.warnings.is_empty() != row.texts.is_empty() {
             wrong.push(format!("{}: {:?}, not {:?}", row.about, response.warnings, row.texts));

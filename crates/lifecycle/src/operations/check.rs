@@ -27,20 +27,12 @@ pub struct Absence<'a> {
 impl Lifecycle<'_> {
     /// Validates and completes the inputs of a resource. It reuses the generated name of an interrupted Create.
     ///
+    /// It consumes only the new inputs, so that the caller need not copy the old ones.
+    ///
     /// # Errors
     ///
     /// No name can be generated, or default tags cannot be merged into a mistyped tags property.
     pub fn check(
-        self,
-        mut request: CheckRequest,
-        settings: &Settings,
-        absent: Option<Absence<'_>>,
-    ) -> Result<CheckResult, Failure> {
-        self.check_in_place(&mut request, settings, absent)
-    }
-
-    /// Like [`Self::check`], but consumes only the new inputs, so that the caller need not copy the old ones.
-    pub fn check_in_place(
         self,
         request: &mut CheckRequest,
         settings: &Settings,

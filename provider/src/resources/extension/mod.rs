@@ -81,14 +81,14 @@ impl Extension {
         definition.auto_name.take_if(|name| !request.olds.is_empty() && !olds.contains_key(&name.property));
 
         let lifecycle = self.lifecycle(definition.untyped_metadata(&news)?, records);
-        let flat = CheckRequest {
+        let mut flat = CheckRequest {
             urn: request.urn.clone(),
             olds,
             news,
             random_seed: request.random_seed.clone(),
             naming: request.naming.clone(),
         };
-        let checked = lifecycle.check(flat, settings, None)?;
+        let checked = lifecycle.check(&mut flat, settings, None)?;
         Ok(CheckResult { inputs: nest_inputs(&inputs, checked.inputs), ..checked })
     }
 

@@ -119,19 +119,23 @@ fn of(resource_type: impl Into<ResourceType>) -> Lifecycle<'static> {
     Lifecycle::new(resource_type, &*SCHEMAS, Some(RUN.with(|run| *run)))
 }
 
-pub fn check(ty: impl Into<ResourceType>, request: CheckRequest, settings: &Settings) -> Result<CheckResult, Failure> {
-    of(ty).check(request, settings, None)
+pub fn check(
+    ty: impl Into<ResourceType>,
+    mut request: CheckRequest,
+    settings: &Settings,
+) -> Result<CheckResult, Failure> {
+    of(ty).check(&mut request, settings, None)
 }
 
 /// Check with a schema of the test's own, in a region that may lack the type.
 pub fn check_against(
     resource: Resource,
-    request: CheckRequest,
+    mut request: CheckRequest,
     settings: &Settings,
     schema: Option<Arc<Schema>>,
     absent: Option<Absence<'_>>,
 ) -> CheckResult {
-    Lifecycle::new(resource, &schema, None).check(request, settings, absent).unwrap()
+    Lifecycle::new(resource, &schema, None).check(&mut request, settings, absent).unwrap()
 }
 
 pub fn diff(ty: impl Into<ResourceType>, request: &DiffRequest) -> DiffResult {
