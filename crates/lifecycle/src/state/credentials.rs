@@ -16,7 +16,9 @@ const TABLE: &str = include_str!("../../../../cf-schemas/semantics/credentials.t
 
 /// The paths of the credentials in a type, given by its CloudFormation name or its token.
 pub fn paths(type_name: &str) -> impl Iterator<Item = &'static str> {
-    rows().filter(move |row| is_same_type(row.cfn_type, type_name)).map(|row| row.path)
+    let wanted = service_and_resource(type_name);
+    let is_same = |one: [&str; 2], other: [&str; 2]| (0..2).all(|part| one[part].eq_ignore_ascii_case(other[part]));
+    rows().filter(move |row| wanted.is_some_and(|wanted| is_same(row.names, wanted))).map(|row| row.path)
 }
 
 /// Marks the credentials among the properties of a resource. Unknown and empty values stay as they are.
@@ -74,6 +76,8 @@ pub(super) fn omit_generated(cfn_type: &str, inputs: &mut Map) {
 
 struct Row {
     cfn_type: &'static str,
+    /// Its service and resource, which every RPC compares with those of its type.
+    names: [&'static str; 2],
     /// CloudFormation names, and `*` for the elements of a list.
     path: &'static str,
     is_generated: bool,
@@ -83,17 +87,19 @@ fn rows() -> impl Iterator<Item = &'static Row> {
     static ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
         let row = |line: &'static str| {
             let mut cells = line.split('\t');
-            Some(Row { cfn_type: cells.next()?, path: cells.next()?, is_generated: cells.next()? != "input" })
+            let (cfn_type, path) = (cells.next()?, cells.next()?);
+            Some(Row { cfn_type, names: service_and_resource(cfn_type)?, path, is_generated: cells.next()? != "input" })
         };
         TABLE.lines().filter(|line| !line.starts_with('#')).filter_map(row).collect()
     });
     ROWS.iter()
 }
 
-/// Compares the service and the resource, as in `AWS::IVS::StreamKey` and `aws-native:ivs:StreamKey`.
-fn is_same_type(one: &str, other: &str) -> bool {
-    let [mut parts, mut others] = [one, other].map(|name| name.rsplit(':').filter(|part| !part.is_empty()));
-    (0..2).all(|_| parts.next().zip(others.next()).is_some_and(|(part, other)| other.eq_ignore_ascii_case(part)))
+/// The parts that `AWS::IVS::StreamKey` and `aws-native:ivs:StreamKey` share, apart from their case.
+fn service_and_resource(type_name: &str) -> Option<[&str; 2]> {
+    let mut parts = type_name.rsplit(':').filter(|part| !part.is_empty());
+    let resource = parts.next()?;
+    Some([parts.next()?, resource])
 }
 
 fn mark_member(members: &mut Map, path: &str) {

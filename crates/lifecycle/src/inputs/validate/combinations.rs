@@ -183,6 +183,9 @@ pub(super) fn groups<'v>(
     secret: bool,
     found: &mut Vec<Violation<'v>>,
 ) -> Validity {
+    if node.lacks(["requiredXor", "requiredOr", "dependentRequired", "dependencies", "dependentExcluded"]) {
+        return Validity::Yes;
+    }
     let presence = |name: &str| members.presence(name, secret);
     let sdk = |name: &str| members.sdk_name(name).to_owned();
     let mut validity = Validity::Yes;

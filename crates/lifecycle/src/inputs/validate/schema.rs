@@ -137,6 +137,12 @@ impl<'s> Node<'s> {
         if self.present & keyword_bit(keyword) == 0 { None } else { self.keywords.get(keyword) }
     }
 
+    /// Whether the node certainly has none of the keywords. This costs less than one search.
+    #[inline]
+    pub(super) fn lacks<const N: usize>(self, keywords: [&str; N]) -> bool {
+        self.present & keywords.into_iter().fold(0, |bits, keyword| bits | keyword_bit(keyword)) == 0
+    }
+
     pub(super) fn keywords(self) -> impl Iterator<Item = &'s str> {
         self.keywords.keys().map(String::as_str)
     }

@@ -96,7 +96,7 @@ impl<'a> Walker<'a> {
         self.report(instance, &violations);
 
         for keyword in ["anyOf", "oneOf"] {
-            if !has_specific_error {
+            if !has_specific_error && node.get(keyword).is_some() {
                 self.alternatives(instance, node, keyword, depth);
             }
         }

@@ -74,10 +74,10 @@ fn has_word(list: &str, name: &str) -> bool {
 
 /// Check applies this to every key, so it does not allocate.
 fn has_ending(endings: &[&str], name: &str) -> bool {
-    endings.iter().any(|ending| {
-        let mut letters = name.bytes().rev().filter(|it| !b"_-".contains(it));
-        ending.bytes().rev().all(|expected| letters.next().is_some_and(|it| it.to_ascii_lowercase() == expected))
-    })
+    let letters = name.bytes().rev().filter(|it| !matches!(it, b'_' | b'-')).map(|it| it.to_ascii_lowercase());
+    let last = letters.clone().next();
+    let mut candidates = endings.iter().filter(|ending| ending.bytes().next_back() == last);
+    candidates.any(|ending| letters.clone().take(ending.len()).eq(ending.bytes().rev()))
 }
 
 /// Whether any part of a name suggests a credential. Hiding too much costs a message little.
