@@ -13,6 +13,7 @@ use codegen::emit::{LIST, OutputFile};
 
 use super::files::{list_folder, remove_file, write_file};
 use super::ownership::Ownership;
+use super::parallel;
 
 /// The `generated` crate ignores the outputs while this one is missing, so that a mix of old and new files never compiles.
 const SEAL: &str = "src/services/mod.rs";
@@ -109,9 +110,12 @@ impl Differences {
 
         // The old list proves that the orphans are generated, and the new one that the files after it are.
         self.orphans.iter().try_for_each(|path| remove_file(&dest.folder.join(path)))?;
+        let write_all = |files: &[&OutputFile]| files.iter().try_for_each(|file| write(dest.folder, file));
+        write_all(&Vec::from_iter(stale.extract_if(.., |file| file.path == LIST)))?;
         stale.retain(|file| file.path != SEAL);
-        stale.sort_by_key(|file| file.path != LIST);
-        stale.iter().try_for_each(|file| write(dest.folder, file))?;
+        let (first, second) = stale.split_at(stale.len() / 2);
+        let (first, second) = parallel::join(|| write_all(first), || write_all(second));
+        first.and(second)?;
 
         committed.stale.iter().try_for_each(|file| write(dest.checkout, file))?;
         committed.orphans.iter().try_for_each(|path| remove_file(&dest.checkout.join(path)))?;

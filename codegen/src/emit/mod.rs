@@ -14,6 +14,7 @@ use std::io::{self, BufWriter, Write};
 
 use cfn::bundle::{self, BundleError};
 use metadata::model;
+use zstd::zstd_safe::CParameter;
 
 use lowering::generate::Output;
 use lowering::generate::report::Report;
@@ -32,7 +33,10 @@ const ZSTD_LEVEL: i32 = 6;
 
 /// The package schema repeats descriptions megabytes apart, and a window of 8 MiB makes it an eighth smaller. Every
 /// reader allocates the window, so twice that is not worth another 0.25 MiB.
-const PACKAGE_WINDOW_LOG: u32 = 23;
+///
+/// A larger hash table and longer matches find those repetitions a fifth faster than long-distance matching does.
+const PACKAGE_PARAMETERS: [CParameter; 3] =
+    [CParameter::WindowLog(23), CParameter::HashLog(20), CParameter::MinMatch(6)];
 
 /// The data to render.
 #[derive(Clone, Copy)]
@@ -221,8 +225,7 @@ fn package_schema(package: &PublishedPackage<'_>) -> Result<OutputFile, EmitErro
     let mut counter = Counter(0);
     serde_json::to_writer(&mut counter, package)?;
     let mut encoder = zstd::stream::Encoder::new(Vec::new(), ZSTD_LEVEL).map_err(compression)?;
-    encoder.long_distance_matching(true).map_err(compression)?;
-    encoder.window_log(PACKAGE_WINDOW_LOG).map_err(compression)?;
+    PACKAGE_PARAMETERS.into_iter().try_for_each(|parameter| encoder.set_parameter(parameter)).map_err(compression)?;
     encoder.include_contentsize(true).map_err(compression)?;
     encoder.set_pledged_src_size(Some(counter.0)).map_err(compression)?;
     let mut buffered = BufWriter::with_capacity(1 << 17, encoder);

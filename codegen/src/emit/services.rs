@@ -2,7 +2,9 @@
 
 use std::fmt::Write as _;
 
+use lowering::package::text::visible;
 use metadata::Encoded;
+use proc_macro2::Literal;
 use quote::format_ident;
 use syn::{Item, parse_quote};
 
@@ -51,19 +53,18 @@ fn emit_service(entries: &[Entry<'_>]) -> Result<OutputFile, EmitError> {
 
 /// Appends `pub static NAME: Record = Record::new("…", &[…]);`.
 ///
-/// The words are inserted after formatting, because a syntax tree of 300,000 numbers is slow to build and print.
-#[allow(clippy::expect_used, reason = "the text was printed by this function")]
+/// It is printed directly, because a syntax tree of 300,000 numbers and megabytes of strings is slow to build and print.
 fn add_record(text: &mut String, entry: &Entry<'_>, Encoded { strings, words, .. }: &Encoded) {
-    let doc = format!(" CloudFormation type `{}`, Pulumi token `{}`.", entry.resource.cfn_type, entry.resource.token);
-    let name = format_ident!("{}", entry.name);
-    add_item(text, parse_quote! { #[doc = #doc] pub static #name: Record = Record::new(#strings, &[]); });
-    let end = text.split_off(text.rfind(']').expect("the item ends with an empty array"));
+    let [cfn_type, token] = [&entry.resource.cfn_type, &entry.resource.token].map(|name| visible(name));
+    let (name, strings) = (format_ident!("{}", entry.name), Literal::string(strings));
+    // Writing to a string cannot fail.
+    let _ = writeln!(text, "/// CloudFormation type `{cfn_type}`, Pulumi token `{token}`.");
+    let _ = write!(text, "pub static {name}: Record = Record::new(\n    {strings},\n    &[");
     for (index, word) in words.iter().enumerate() {
         text.push_str(if index % WORDS_PER_LINE == 0 { "\n        " } else { " " });
-        // Writing to a string cannot fail.
         let _ = write!(text, "{word},");
     }
-    text.extend(["\n    ", &end]);
+    text.push_str("\n    ],\n);\n");
 }
 
 pub(super) fn rust_file(path: &str, file: &syn::File) -> OutputFile {

@@ -1,6 +1,6 @@
 //! Encodes a [`model::Resource`](crate::model::Resource) deterministically. `layout.rs` describes the format.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 use crate::{error::EncodeError, layout, model, view::Record};
 
@@ -57,8 +57,8 @@ impl<'m> Encoder<'m> {
             words: vec![0; layout::HEADER_WORDS],
             strings: String::new(),
             starts: Vec::new(),
-            known_strings: HashMap::new(),
-            known_lists: HashMap::new(),
+            known_strings: HashMap::default(),
+            known_lists: HashMap::default(),
         }
     }
 

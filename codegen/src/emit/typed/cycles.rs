@@ -1,7 +1,6 @@
 //! Finds the fields of recursive types that must be boxed.
 
-use std::collections::HashSet;
-
+use foldhash::HashSet;
 use metadata::model::{self, Type};
 
 /// Returns (container, contained) pairs of type indices that break every cycle. Lists and maps already break cycles.
@@ -16,7 +15,7 @@ pub(super) fn boxed(types: &[model::ObjectType]) -> HashSet<(u32, u32)> {
             contained
         })
         .collect();
-    let mut boxed = HashSet::new();
+    let mut boxed = HashSet::default();
     let mut state = vec![State::New; types.len()];
     for start in 0..types.len() {
         if state.get(start) == Some(&State::New) {

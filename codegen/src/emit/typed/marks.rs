@@ -1,7 +1,6 @@
 //! Labels fields as create-only, read-only or write-only.
 
-use std::collections::HashMap;
-
+use foldhash::HashMap;
 use metadata::model::{self, Property, Type};
 
 /// The index of the enclosing type (`None` for the resource) and the SDK name.

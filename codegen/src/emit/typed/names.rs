@@ -1,9 +1,9 @@
 //! Derives valid, unique Rust identifiers for the typed modules.
 
 use std::borrow::Cow;
-use std::collections::{HashMap, HashSet};
 
 use cfn::naming::{enum_member, lower_acronyms};
+use foldhash::{HashMap, HashSet};
 use heck::{ToSnakeCase, ToUpperCamelCase};
 use lowering::package::rust_names::KEYWORDS;
 

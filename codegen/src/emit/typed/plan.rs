@@ -1,7 +1,6 @@
 //! Chooses the names and types of the items in a resource's typed module.
 
-use std::collections::{HashMap, HashSet};
-
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 use metadata::model::{self, Property, Type};
 
 use super::cycles;

@@ -71,7 +71,8 @@ pub(super) fn changes(inventory: &Inventory, before: &Constraints, after: &Const
         let (Some(old), Some(released)) = (before.resources.get(token), inventory.resources.get(token)) else {
             continue;
         };
-        if [old, new].iter().any(|places| root_fact(places, "retired").is_some()) {
+        let is_same = stored(old).eq(stored(new));
+        if is_same || [old, new].iter().any(|places| root_fact(places, "retired").is_some()) {
             continue;
         }
 
@@ -109,6 +110,10 @@ pub(super) fn changes(inventory: &Inventory, before: &Constraints, after: &Const
     let mut seen = BTreeSet::new();
     entries.retain(|it| seen.insert((it.subject(), it.kind, it.before.clone(), it.after.clone())));
     entries
+}
+
+fn stored(places: &Places) -> impl Iterator<Item = (&String, &String)> {
+    places.iter().map(|(name, place)| (name, &place.text))
 }
 
 /// The resources whose schema or metadata differs in any way.
