@@ -9,8 +9,8 @@ use value::{Map, Value};
 
 use super::secrets::wrap;
 use crate::model::detector;
-use crate::model::place::{Object, Shape};
-use crate::model::resource_type::is_built_in;
+use crate::model::place::{Object, Place, Shape};
+use crate::model::resource_type::{is_built_in, is_extension};
 
 const TABLE: &str = include_str!("../../../../cf-schemas/semantics/credentials.tsv");
 
@@ -31,28 +31,43 @@ pub(crate) fn mark_inputs(resource: Resource, inputs: &mut Map) {
     mark(resource.cfn_type(), inputs);
     let has_name = |members: &Map| members.keys().any(|name| detector::is_credential_name(name));
     if has_name(inputs) || inputs.values().any(|input| input.any(&|part| part.as_object().is_some_and(has_name))) {
-        mark_named(inputs, Object::of(resource), is_built_in(resource.token()));
+        mark_declared(inputs, Object::of(resource), resource.token());
     }
 }
 
-/// The table has every readable credential of a built-in type, and lacks the harmless inputs with such a name.
-fn mark_named(members: &mut Map, object: Object, has_table: bool) {
+fn mark_declared(members: &mut Map, object: Object, token: &str) {
     for (name, value) in members {
-        let (Some(_), place) = object.member(name) else { continue };
-        match (place.shape(value), &mut *value) {
-            (Shape::Declared(object), Value::Object(members)) => mark_named(members, object, has_table),
-            (Shape::Items(element), Value::Array(items)) => {
-                for item in items {
-                    if let (Shape::Declared(object), Value::Object(members)) = (element.shape(item), item) {
-                        mark_named(members, object, has_table);
-                    }
-                }
-            }
-            (_, Value::String(_)) if matches!(place.ty, Type::Enum(_)) || (has_table && !place.is_write_only()) => {}
-            (_, Value::String(text)) if detector::is_named_credential(name, text) => wrap(value),
-            _ => {}
+        if let (Some(_), place) = object.member(name) {
+            mark_named(name, value, place, token);
         }
     }
+}
+
+/// `name` is that of the property, also for an element of its list.
+fn mark_named(name: &str, value: &mut Value, place: Place, token: &str) {
+    match (place.shape(value), &mut *value) {
+        (Shape::Declared(object), Value::Object(members)) => mark_declared(members, object, token),
+        (Shape::Items(element), Value::Array(items)) => {
+            items.iter_mut().for_each(|item| mark_named(name, item, element, token));
+        }
+        // An `ExtensionResource` declares no nested properties, so their spelling has to tell them from data.
+        (Shape::Entries(entries), Value::Object(members)) if is_extension(token) && place.tags.is_none() => {
+            for (key, member) in members.iter_mut().filter(|(key, _)| is_pascal_case(key)) {
+                mark_named(key, member, entries.entry(key), token);
+            }
+        }
+        // The table has every readable credential of a built-in type, and lacks the harmless inputs with such a name.
+        (_, Value::String(_))
+            if matches!(place.ty, Type::Enum(_)) || (is_built_in(token) && !place.is_write_only()) => {}
+        (_, Value::String(text)) if detector::is_named_credential(name, text) => wrap(value),
+        _ => {}
+    }
+}
+
+fn is_pascal_case(key: &str) -> bool {
+    key.starts_with(|it: char| it.is_ascii_uppercase())
+        && key.contains(|it: char| it.is_ascii_lowercase())
+        && key.chars().all(|it| it.is_ascii_alphanumeric())
 }
 
 /// Removes what AWS may have generated from an import's inputs. Pulumi prints those, and no program needs such a value.

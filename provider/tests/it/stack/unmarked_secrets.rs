@@ -117,9 +117,15 @@ fn import_omits_a_generated_credential_from_its_inputs() {
 #[test]
 fn plain_password_is_encrypted_and_an_existing_one_costs_an_update_without_a_write() {
     let directory = json!({"name": "corp.example.com", "size": "Small", "password": WORD, "vpcSettings": {"vpcId": "v", "subnetIds": []}});
-    for program in
-        [database("db").with("masterUserPassword", json!(WORD)), resource("directoryservice:SimpleAd", directory)]
-    {
+    let user = json!({"engine": "redis", "userId": "app", "userName": "app"});
+    let mode = json!({"type": "password", "passwords": [WORD]});
+    for program in [
+        database("db").with("masterUserPassword", json!(WORD)),
+        resource("directoryservice:SimpleAd", directory),
+        resource("elasticache:User", user.clone()).with("passwords", json!([WORD])),
+        resource("elasticache:User", user).with("authenticationMode", mode.clone()),
+        resource("memorydb:User", json!({"userName": "app", "authenticationMode": mode})),
+    ] {
         let mut stack = Stack::deployed(&program);
         assert_encrypted(&stack, WORD);
 
@@ -135,6 +141,23 @@ fn plain_password_is_encrypted_and_an_existing_one_costs_an_update_without_a_wri
         assert_encrypted(&stack, WORD);
         stack.up(&program).changes_nothing();
     }
+}
+
+#[test]
+fn nested_password_of_an_extension_resource_is_encrypted_but_its_data_is_not() {
+    let properties = json!({
+        "UserName": "app",
+        "LoginProfile": {"Password": WORD},
+        "Policies": [{"PolicyName": "read", "PolicyDocument": {"token": "example", "USE_TOKEN": "sometimes"}}],
+    });
+    let inputs = json!({"type": "AWS::IAM::User", "properties": properties, "writeOnly": ["LoginProfile.Password"]});
+    let program = resource("index:ExtensionResource", inputs);
+    let mut stack = Stack::deployed(&program);
+    assert_encrypted(&stack, WORD);
+    for text in ["read", "example", "sometimes"] {
+        assert!(has_in_clear(&stack.current().inputs, text), "{text}");
+    }
+    stack.up(&program).changes_nothing();
 }
 
 #[test]

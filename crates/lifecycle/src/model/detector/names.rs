@@ -19,6 +19,7 @@ const CREDENTIALS: &[&str] = &[
     "passphrase",
     "passwd",
     "password",
+    "passwords",
     "privatekey",
     "secret",
     "secretkey",
