@@ -24,7 +24,7 @@ fn versions() -> Vec<String> {
     let is_version = |word: &&str| word.starts_with(|first: char| first.is_ascii_digit());
     let versions: Vec<_> = headings.filter(is_version).map(str::to_owned).collect();
     assert_eq!(versions[0], VERSION, "the first release in the changelog is not the version in Cargo.toml");
-    let released = (1000..=1009).rev().map(|patch| format!("1.85.{patch}")).chain(["1.85.0".to_owned()]);
+    let released = (1000..=1010).rev().map(|patch| format!("1.85.{patch}")).chain(["1.85.0".to_owned()]);
     assert!(versions.ends_with(&released.collect::<Vec<_>>()), "{versions:?}");
     versions
 }
