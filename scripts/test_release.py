@@ -232,6 +232,13 @@ class Make(InFolder):
         self.assertEqual(self.make("check-platforms", TARGET="other"), "windows arm64 macos\n")
 
 
+class Install(InFolder):
+    def test_no_version_of_the_go_provider_is_replaced(self) -> None:
+        script = self.write("scripts/install.sh", (SCRIPTS / "install.sh").read_text())
+        self.write(f"bin/{PLUGIN}", f'#!/bin/sh\n[ "$1" = install ] && echo "$@" || echo {PLUGIN} 1.85.1002\n')
+        self.assertEqual(self.execute(script), "install --as=1.85.1002 --as=1.85.1001 --as=1.85.1000\n")
+
+
 class Features(InFolder):
     def selections(self, commands: str) -> set[tuple[str, ...]]:
         """Returns the distinct selections of crates and features in the given `cargo build` commands."""

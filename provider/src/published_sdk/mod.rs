@@ -17,9 +17,8 @@ pub(crate) mod import;
 mod missing;
 pub(crate) mod schema;
 
-/// This provider's patch numbers start here, except for its first release.
+/// This provider's patch numbers start here.
 const FIRST_OWN_PATCH: u64 = 1000;
-const FIRST_RELEASE: Version = Version::new(1, 85, 0);
 
 /// Whether the directory of `program`, in the plugin cache or in a project, is named for a version of the Go provider.
 pub(crate) fn is_served_by(program: &Path) -> bool {
@@ -33,7 +32,7 @@ pub(crate) fn directory_version(directory: &Path) -> Option<Version> {
 
 /// Whether a version is one of the Go provider and its SDKs.
 pub(crate) fn has_version(version: &Version) -> bool {
-    version.patch < FIRST_OWN_PATCH && *version != FIRST_RELEASE
+    version.patch < FIRST_OWN_PATCH
 }
 
 /// The version of the newest published SDK that is known to lack the resource, if it does.
@@ -61,7 +60,8 @@ mod tests {
             ("resource-aws-native-v1.84.0", true),
             ("resource-aws-native-v0.100.1", true),
             ("resource-aws-native-v1.90.0", true),
-            ("resource-aws-native-v1.85.0", false),
+            ("resource-aws-native-v1.85.0", true),
+            ("resource-aws-native-v1.85.1000", false),
             (concat!("resource-aws-native-v", env!("CARGO_PKG_VERSION")), false),
             ("resource-aws-native-vnext", false),
             ("bin", false),

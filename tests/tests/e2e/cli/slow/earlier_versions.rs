@@ -17,15 +17,17 @@ fn install(sandbox: &Sandbox) {
     assert!(!printed.contains("warning"), "{printed}");
 }
 
-/// Every version that has a changelog section. A release can never leave the changelog.
+/// Every version that has a changelog section, except 1.85.0, which the Go provider also has. A release can never leave
+/// the changelog.
 fn versions() -> Vec<String> {
     let changelog = fs::read_to_string(repository().join("CHANGELOG.md")).unwrap();
     let headings = changelog.lines().filter_map(|line| line.strip_prefix("## ")?.split(' ').next());
     let is_version = |word: &&str| word.starts_with(|first: char| first.is_ascii_digit());
-    let versions: Vec<_> = headings.filter(is_version).map(str::to_owned).collect();
+    let mut versions: Vec<_> = headings.filter(is_version).map(str::to_owned).collect();
     assert_eq!(versions[0], VERSION, "the first release in the changelog is not the version in Cargo.toml");
     let released = (1000..=1010).rev().map(|patch| format!("1.85.{patch}")).chain(["1.85.0".to_owned()]);
     assert!(versions.ends_with(&released.collect::<Vec<_>>()), "{versions:?}");
+    versions.pop();
     versions
 }
 
