@@ -167,7 +167,7 @@ check-rules check-provider: $(if $(wildcard generated/report/.stamp),,generate)
 	@$(call require_match,$(PROVIDER_ONLY) --)
 	$(TEST) $(QUIET) $(PROVIDER_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
-# This recipe and the next two continue after a failure, so that one run shows them all.
+# This recipe and the next three continue after a failure, so that one run shows them all.
 .PHONY: test
 test: pulumi generate ## Run the tests of `check` and the main end-to-end tests [FACTS=DIR adds the tests of recordings] [ONLY=NAME] [TIMES=1]
 	@$(call require_match,--workspace -- --skip $(SLOW))
@@ -177,11 +177,14 @@ test: pulumi generate ## Run the tests of `check` and the main end-to-end tests 
 	@test -n "$(FACTS)" || echo "skipped: the tests against recordings of the Go provider need FACTS=DIR, see docs/dev/testing.md"
 
 .PHONY: test-slow
-test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the other tests: sweeps, most with the Pulumi engine, and those of scripts [FACTS=DIR] [ONLY=NAME] [TEST_ENGINE=cli] [TIMES=1]
+test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the other tests: sweeps, and most with the Pulumi engine [FACTS=DIR] [ONLY=NAME] [TEST_ENGINE=cli] [TIMES=1]
 	@scripts/tools.sh gen-sdk pulumi-session
 	@$(call require_match,--workspace --)
-	failed=0; $(SESSION) $(TIER) $(or $(ONLY),$(SLOW)) || failed=1; $(if $(ONLY),exit $$failed;) \
-	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat || failed=1; \
+	$(SESSION) $(TIER) $(or $(ONLY),$(SLOW))
+
+.PHONY: test-scripts
+test-scripts: $(GRPC_PYTHON) ## Run the tests of the scripts, which compile nothing
+	failed=0; $(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat || failed=1; \
 	PYTHONPATH=scripts python3 -B -m unittest --quiet test_ci test_release || failed=1; \
 	exit $$failed
 

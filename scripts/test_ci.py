@@ -37,7 +37,7 @@ class Stages(InFolder):
         self.assertEqual(set(steps), set(everything))
         self.assertLessEqual({"make lint", "make test", "make test-slow", "make replay", "make parity"}, set(steps))
         for step in set(steps):
-            if not step.startswith(("make generate", "make pulumi", "cargo build")):
+            if not step.startswith(("make generate", "make pulumi", "make target/replay", "cargo build")):
                 self.assertEqual(steps.count(step), 1, step)
 
     def test_failed_check_fails_its_stage(self) -> None:
@@ -57,7 +57,8 @@ class Stages(InFolder):
         failing = "lint test real-edits check-published check-static"
         self.assertEqual(sorted(self.steps("", status=1, FAILING=failing)), sorted(self.steps("")))
 
-        report = self.output("", status=1, FAILING=failing).split("Failed steps.")[1]
+        output = self.execute("sh", "-c", ".ci/run 2>&1", status=1, FULL="1", FACTS="facts", FAILING=failing)
+        report = output.split("Failed steps.")[1]
         export, *commands = re.findall(r"^  (.*)", report, re.MULTILINE)
         seed = 0x1234567
         expected = ["check-published", "check-static", "lint", f"real-edits SAMPLE={seed}", "test"]
@@ -65,13 +66,46 @@ class Stages(InFolder):
         variables = self.execute("bash", "-c", f'{export}; echo "$POSTGRES $FACTS"')
         self.assertEqual(variables, f"required {self.work}/facts\n")
 
+    def test_failure_in_the_background_is_printed_while_the_run_continues(self) -> None:
+        # The slow tier ends only once the run has printed the failure.
+        make = """#!/bin/sh
+            case $1 in
+                replay) echo "from an earlier step" ;;
+                live-models) seq 100; echo "the cause" >&2; exit 2 ;;
+                test-slow) timeout 60 sh -c 'until grep -q "^  make live-models" printed; do sleep 0.05; done' ;;
+            esac
+        """
+        self.write("path/make", make)
+        self.execute("sh", "-c", ".ci/run >printed 2>&1", status=1, STAGE="slow,recordings", FACTS="facts")
+        printed = (self.work / "printed").read_text()
+        self.assertNotIn("make test-slow  FAILED", printed)
+
+        early, late = printed.split("==> make replay")
+        last_lines = "".join(f"  | {line}\n" for line in [*range(62, 101), "the cause"])
+        self.assertIn(f"failed in the background: make live-models\n{last_lines}To repeat it:\n  export ", early)
+        self.assertIn("==> make live-models\n1\n2\n", late)
+
+    def test_printed_failure_has_only_the_output_of_its_step(self) -> None:
+        self.write("path/make", '#!/bin/sh\necho "from $1"\n[ "$1" != live-models ]\n')
+        output = self.output("recordings", status=1)
+        self.assertEqual(re.findall(r"^  \| (.*)", output, re.MULTILINE), ["from live-models"])
+
+    def test_failure_in_the_foreground_is_printed_before_the_next_step(self) -> None:
+        output = self.execute("sh", "-c", ".ci/run 2>&1", status=1, STAGE="lint", FAILING="lint")
+        self.assertRegex(output, r"\nfailed: make lint\nTo repeat it:\n  export .*\n  make lint\n==> make check-ch")
+
+    def test_scripts_are_tested_before_the_programs_are_built(self) -> None:
+        self.assertIn("make test-scripts", self.steps("lint"))
+        steps = self.steps("")
+        self.assertLess(steps.index("make test-scripts"), steps.index("cargo build --quiet --workspace --bins"))
+
     def test_failed_build_ends_the_run_and_keeps_earlier_failures(self) -> None:
         for build in ("generate", "pulumi"):
             self.assertNotIn("make test", self.steps("", status=1, FAILING=build))
 
         self.write("path/cargo", "#!/bin/sh\nexit 101\n")
         output = self.output("", status=1, FAILING="check-credentials")
-        self.assertNotIn("==> make test", output)
+        self.assertNotIn("==> make test\n", output)
         self.assertRegex(
             output, r"(?s)ended early.*\n  make check-credentials\n  cargo build --quiet --workspace --bins\n"
         )
@@ -123,7 +157,8 @@ class Stages(InFolder):
     def test_resumed_run_repeats_only_the_failed_turns_with_their_samples(self) -> None:
         def checks(status: int = 0, **variables: str) -> list[str]:
             steps = self.steps("turns", status, **variables)
-            return sorted(step for step in steps if not step.startswith(("make generate", "make pulumi", "cargo")))
+            builds = ("make generate", "make pulumi", "make target/replay", "cargo")
+            return sorted(step for step in steps if not step.startswith(builds))
 
         everything = checks(status=1, FAILING="conformance check-discovery")
         (released,) = re.findall(r"^RELEASED=(.{7})", (self.work / ".ci/run").read_text(), re.MULTILINE)

@@ -212,7 +212,7 @@ class Make(InFolder):
             self.make(target, "CARGO=cargo", *installed, status=2 if failing else 0, FAILING=str(failing))
             return log.read_text().splitlines()
 
-        for target, count in [("lint", 5), ("test", 3), ("test-slow", 3)]:
+        for target, count in [("lint", 5), ("test", 3), ("test-slow", 1), ("test-scripts", 2)]:
             everything = calls(target, failing=0)
             self.assertEqual(len(everything), count)
             for number, call in enumerate(everything, start=1):
