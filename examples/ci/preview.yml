@@ -22,4 +22,3 @@ jobs:
           role-to-assume: ${{ vars.READ_ONLY_ROLE_ARN }}
           aws-region: eu-west-1
       - run: bash ci/preview.sh prod
-      - run: python3 ci/check_plan.py prod

@@ -6,7 +6,7 @@
 //!
 //! | modules | purpose |
 //! |---|---|
-//! | `process` | supported engines and logging |
+//! | `process` | supported engines, logging and the command of the parent process |
 //! | `catalog` | the generated types, schemas, rules and regions |
 //! | `list` | List, a page at a time |
 //! | `resources`, `functions` | the hand-written resources; Invoke |

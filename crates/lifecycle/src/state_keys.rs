@@ -69,6 +69,9 @@ pub(crate) const PREVIOUS: &str = "__previous";
 /// The consents that were meant for an earlier record with the same inputs.
 pub(crate) const SPENT: &str = "__spent";
 
+/// When the stack created a resource that has a class but no [`CREATED`], for the error that asks for consent.
+pub(crate) const SINCE: &str = "__since";
+
 /// The `forceDestroy` of a bucket, if a successful write has recorded it as true.
 pub(crate) const FORCE_DESTROY: &str = "__forceDestroy";
 

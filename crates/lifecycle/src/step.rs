@@ -10,9 +10,11 @@ use value::{Map, Urn};
 
 use crate::diagnostics::commands::Pulumi;
 use crate::inputs::autoname::origin::CheckedName;
-use crate::model::existence::Class;
+use crate::model::existence::{self, Class};
 use crate::model::place::lookup;
 use crate::model::requests::CheckFailure;
+use crate::model::writes;
+use crate::state::stored::StoredState;
 use crate::state::stored::annotations::Predecessor;
 
 /// Why the engine sends a Diff.
@@ -90,9 +92,36 @@ pub struct Record {
     pub id: String,
     pub region: String,
     pub created_at: Option<f64>,
+    /// When the stack got it, in Unix milliseconds. Unlike `created_at`, this is no part of a consent.
+    pub since: Option<f64>,
     pub class: Option<Class>,
     /// Whether its create never finished, so that the engine has given it to no dependent.
     pub is_unfinished: bool,
+    /// If its inputs ask for a final snapshot, which Cloud Control does not take: the advice for that.
+    pub missing_snapshot: Option<&'static str>,
+}
+
+impl Record {
+    pub fn new(type_name: &str, id: &str, region: &str, inputs: &Map, outputs: &Map) -> Self {
+        Self {
+            type_name: type_name.to_owned(),
+            id: id.to_owned(),
+            region: region.to_owned(),
+            created_at: StoredState::creation_time(outputs),
+            since: StoredState::creation_time(outputs),
+            class: existence::class(type_name, inputs),
+            is_unfinished: StoredState::has_unfinished_create(outputs),
+            missing_snapshot: missing_snapshot(type_name, inputs),
+        }
+    }
+}
+
+/// The value of [`Record::missing_snapshot`]. RDS takes a final snapshot unasked, so its inputs do not count.
+pub fn missing_snapshot(type_name: &str, inputs: &Map) -> Option<&'static str> {
+    // An extension resource has its properties in one input.
+    let nested = inputs.get("properties").and_then(|properties| properties.unsecret().as_object());
+    let mut ignored = writes::delete_only(type_name, nested.unwrap_or(inputs)).into_iter();
+    ignored.find(|input| input.property == "finalSnapshotName").map(|input| input.advice)
 }
 
 #[derive(Default)]

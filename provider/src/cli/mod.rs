@@ -1,4 +1,5 @@
-//! Commands that people run on the plugin binary: `switch`, `install`, `uninstall`, `doctor`, `explain` and `schema`.
+//! Commands that people run on the plugin binary: `switch`, `install`, `uninstall`, `doctor`, `check-plan`, `explain`
+//! and `schema`.
 
 use std::ffi::OsStr;
 use std::io::{self, Write};
@@ -11,6 +12,7 @@ use semver::Version;
 use crate::catalog::Catalog;
 use crate::rpc::VERSION;
 
+mod check_plan;
 mod doctor;
 mod engine;
 mod explain;
@@ -107,6 +109,20 @@ enum Command {
         #[arg(long)]
         strict: bool,
     },
+    /// List every resource that `pulumi up` would lose without consent, each with the command that gives it
+    ///
+    /// It runs one preview of the current project, and changes nothing. It fails if a consent is missing or the preview
+    /// fails. Run it before `pulumi up`, which stops at the first missing consent, and finds a removal only at its end.
+    /// It follows `protectData`, `allowDataLoss` and `allowDataLossOnce`, in the config and in explicit providers.
+    ///
+    /// It warns if the plan deletes or replaces a resource that has no class: one of another package such as `aws`, an
+    /// S3 object, a custom resource, or one of a type that this provider lacks. It also warns of a protected resource
+    /// that goes with the one in its `deletedWith`, whose replacement depends on a value that only the deployment knows,
+    /// or whose update AWS may reject because it needs a replacement. `allowDataLoss` ends the warning for a resource.
+    ///
+    /// It does not read a removed resource, so it lists one that is already gone until you refresh. It does not foresee
+    /// a delete that fails for another reason.
+    CheckPlan(check_plan::Arguments),
     /// Describe a resource or function (inputs, outputs, replacement, import id, permissions), or an error
     Explain(explain::Arguments),
     /// Print the package schema, or one entry of it, as JSON
@@ -119,13 +135,13 @@ enum Command {
     },
 }
 
-/// Whether the first argument is any word, or the help or version flag. The engine passes only other flags and a
+/// Whether the first argument is any word, also with hyphens, or the help or version flag. The engine passes only other flags and a
 /// `host:port` address.
 #[must_use]
 pub fn is_command(argument: &OsStr) -> bool {
     argument.to_str().is_some_and(|argument| {
         matches!(argument, "-h" | "--help" | "-V" | "--version")
-            || (!argument.is_empty() && argument.bytes().all(|byte| byte.is_ascii_alphabetic()))
+            || argument.split('-').all(|word| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_alphabetic()))
     })
 }
 
@@ -144,6 +160,7 @@ pub fn run(catalog: Catalog) -> ExitCode {
         Command::Install { project: false, versions } => install::install(versions, out),
         Command::Uninstall { versions } => install::uninstall(versions, out),
         Command::Doctor { stack, strict } => block_on(doctor::run(stack.as_deref(), strict, catalog, out)),
+        Command::CheckPlan(arguments) => block_on(check_plan::run(&arguments, catalog, out)),
         Command::Explain(arguments) => explain::run(catalog, &arguments, out),
         Command::Schema { token, services } => schema::print(catalog, token.as_deref(), &services, out),
     };

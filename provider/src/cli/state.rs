@@ -2,16 +2,16 @@
 //!
 //! The engine refreshes and deletes a resource with the version and the settings in its state, whatever the program has now.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use aws::config::inherit::default_provider_package;
 use aws::config::lock::{self, Setting};
 use semver::Version;
 use serde::Deserialize;
 use serde_json::Value as Json;
-use value::Urn;
+use value::{Map, Urn};
 
-use super::findings::Records;
+use super::findings::{self, Records};
 use super::plugin_cache::{is_this_provider, tolerant_version};
 use super::plugin_lookup::{Lookup, Origin, Plugin};
 use super::plugin_report::switch_advice;
@@ -53,7 +53,10 @@ pub(super) struct State {
 }
 
 struct Provider {
+    urn: String,
     name: String,
+    /// With an empty secret in place of each encrypted value.
+    inputs: Map,
     request: Request,
     is_default: bool,
     is_package: bool,
@@ -87,6 +90,11 @@ impl State {
         let is_known =
             |token: &str| is_generated(token) || [custom::TOKEN, extension::TOKEN, object::TOKEN].contains(&token);
         self.types.iter().map(String::as_str).filter(|token| !is_known(token)).collect()
+    }
+
+    /// The inputs of each provider, by its URN.
+    pub(super) fn provider_inputs(&self) -> HashMap<&str, &Map> {
+        self.providers.iter().map(|provider| (provider.urn.as_str(), &provider.inputs)).collect()
     }
 
     pub(super) fn has_encrypted_lock(&self) -> bool {
@@ -162,8 +170,10 @@ impl Provider {
             has_download_url: [inputs, internal].iter().any(|it| it["pluginDownloadURL"].is_string()),
         };
 
-        let urn = Urn::parse(urn).ok();
+        let (text, urn) = (urn.clone(), Urn::parse(urn).ok());
         Some(Self {
+            urn: text,
+            inputs: findings::sealed(value::json::from_json(inputs)).unwrap_or_default(),
             name: urn.as_ref().map(|urn| urn.name().to_owned()).unwrap_or_default(),
             request,
             is_default: urn.as_ref().and_then(default_provider_package).is_some(),

@@ -1,4 +1,5 @@
-//! Process-wide facilities: the supported engines and logging.
+//! Process-wide facilities: the supported engines, logging and the parent's command.
 
 pub(crate) mod engine;
 pub mod log;
+pub mod parent;

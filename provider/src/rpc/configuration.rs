@@ -1,6 +1,6 @@
 //! CheckConfig, DiffConfig and Configure.
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use aws::config::{self, Configuration, Connection, Credentials, Frontend, lock, protection, redaction, region};
 use aws::identity;
@@ -18,6 +18,7 @@ use value::{Map, Urn};
 use super::configured::Configured;
 use super::run::Run;
 use super::{Provider, decode, diff, pb, status};
+use crate::stack::plan_check;
 
 impl Provider {
     pub(super) async fn check_config(&self, request: &pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -208,6 +209,8 @@ impl Provider {
         Ok(Configured {
             configuration,
             frontend: Frontend::detect(&self.variables),
+            command: LazyLock::new(self.command),
+            is_plan_check_requested: (self.variables)(plan_check::VARIABLE).is_some(),
             account: OnceCell::new_with(session.known_account().map(|account| Some(account.to_owned()))),
             session,
             home,

@@ -1,7 +1,7 @@
 //! The immutable result of Configure.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::sync::{Arc, LazyLock, Mutex, PoisonError, RwLock};
 
 use aws::Clients;
 use aws::config::{Configuration, Frontend};
@@ -13,12 +13,15 @@ use lifecycle::records::Records;
 use tokio::sync::OnceCell;
 
 use super::run::Run;
+use crate::process::parent::Command;
 use crate::stack::{RegionalClients, Stack};
 
 /// A configured provider.
 pub(super) struct Configured {
     pub(super) configuration: Configuration,
     pub(super) frontend: Frontend,
+    pub(super) command: LazyLock<Command>,
+    pub(super) is_plan_check_requested: bool,
     /// The account, once it has been looked up. The value is `None` if that has failed, or a setting forbids it.
     pub(super) account: OnceCell<Option<String>>,
     /// The region, account and credentials.
@@ -59,6 +62,8 @@ impl Configured {
             settings: &self.configuration.stack,
             region: &self.session.region,
             frontend: self.frontend,
+            command: &self.command,
+            is_plan_check_requested: self.is_plan_check_requested,
             account: self.account.get().and_then(Option::as_deref),
             former_regions: &run.former_regions,
             records: &self.records,

@@ -16,6 +16,7 @@ use tokio_util::sync::CancellationToken;
 use tonic::Status;
 
 use crate::catalog::Catalog;
+use crate::process::parent::Command;
 use crate::published_sdk;
 
 pub use catch_panic::install_panic_hook;
@@ -66,6 +67,8 @@ pub struct Provider {
     is_lumi: bool,
     /// Whether the plugin was started under the version of a published SDK.
     serves_published_sdk: bool,
+    /// Reads the command of the CLI that started the plugin.
+    command: fn() -> Command,
 }
 
 impl Provider {
@@ -85,6 +88,7 @@ impl Provider {
             rules: RuleSet::new(catalog.rules),
             is_lumi: false,
             serves_published_sdk: false,
+            command: || Command::Other,
         }
     }
 
@@ -92,6 +96,12 @@ impl Provider {
     #[must_use]
     pub fn started_as(self, program: &std::path::Path) -> Self {
         Self { serves_published_sdk: published_sdk::is_served_by(program), ..self }
+    }
+
+    /// Lets the data guard learn the CLI's command. It calls `command` only if a decision depends on it.
+    #[must_use]
+    pub fn started_by(self, command: fn() -> Command) -> Self {
+        Self { command, ..self }
     }
 
     /// Returns a handle to the running operations, for shutdown warnings.

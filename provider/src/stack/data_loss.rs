@@ -1,7 +1,10 @@
-//! Decides whether the user has consented to the loss of a resource, and formats the error that asks for that.
+//! The facts of a run that decide whether a loss has consent, and the error that asks for one.
 
+use aws::clock;
 use aws::config::{Frontend, consent};
 use aws::journal::claims::Fact;
+use aws_smithy_types::DateTime;
+use aws_smithy_types::date_time::Format;
 use lifecycle::diagnostics::commands::{Argument, Pulumi};
 use lifecycle::diagnostics::manual::Topic;
 use lifecycle::model::existence::{self, Class};
@@ -11,8 +14,8 @@ use lifecycle::state::stored::StoredState;
 use lifecycle::step::Record;
 use value::{Map, Urn};
 
-use super::tables::{self, Loss};
-use super::{Entry, Stack, location, refused};
+use super::tables::Loss;
+use super::{Entry, Stack, consents, location, refused};
 
 /// The parts of the error about a loss without consent.
 pub(super) struct Refusal<'a> {
@@ -23,7 +26,11 @@ pub(super) struct Refusal<'a> {
     /// What would happen, as in "this run would delete AWS::SQS::Queue orders".
     pub(super) action: String,
     /// Further lines about the situation, each with its line break.
-    pub(super) context: &'a str,
+    pub(super) context: String,
+    /// The value of [`Record::since`].
+    pub(super) since: Option<f64>,
+    /// The value of [`Record::missing_snapshot`].
+    pub(super) missing_snapshot: Option<&'static str>,
     /// The step that avoids the loss, as sentences that follow "to keep it,".
     pub(super) keep: String,
     /// The value for `allowDataLossOnce`, unless no consent can name the record in this run.
@@ -34,15 +41,9 @@ pub(super) struct Refusal<'a> {
 
 impl Entry {
     pub(super) fn record(&self, outputs: &Map) -> Option<Record> {
-        let type_name = self.type_name.clone()?;
-        Some(Record {
-            class: existence::class(&type_name, checkpoint::inputs_or_all(outputs)),
-            type_name,
-            id: self.id.clone(),
-            region: self.region.clone(),
-            created_at: StoredState::creation_time(outputs),
-            is_unfinished: StoredState::has_unfinished_create(outputs),
-        })
+        let inputs = checkpoint::inputs_or_all(outputs);
+        let record = Record::new(self.type_name.as_ref()?, &self.id, &self.region, inputs, outputs);
+        Some(Record { since: record.since.or(self.annotations.since), ..record })
     }
 }
 
@@ -50,8 +51,8 @@ impl Stack<'_> {
     /// Whether the settings forbid this loss of a resource, unless a consent names its record.
     pub(super) fn needs_consent(self, urn: &Urn, class: Class, loss: Loss) -> bool {
         // Other callers than the engine have no stack whose config could hold a consent.
-        let setting = self.settings.protects_data.or((!self.records.claims.is_engine()).then_some(false));
-        tables::needs_consent(setting, class, loss) && !self.settings.exempts(urn)
+        let is_active = self.settings.protects_data.is_some() || self.records.claims.is_engine();
+        is_active && consents::is_guarded(self.settings, urn, class, loss)
     }
 
     pub(super) fn has_consent(self, digest: &str) -> bool {
@@ -63,6 +64,13 @@ impl Stack<'_> {
         if entry.type_name.as_deref().is_some_and(existence::is_stateful) {
             let consents = self.settings.consents.digests.iter();
             entry.annotations.spent = consents.filter(|digest| consent::is_of_inputs(digest)).cloned().collect();
+        }
+    }
+
+    /// Records the time of a create whose outputs have none, because its identifier is generated.
+    pub(super) fn record_time(self, entry: &mut Entry, outputs: &Map) {
+        if self.is_deployment() && entry.holds_data(outputs) && StoredState::creation_time(outputs).is_none() {
+            entry.annotations.since = Some((clock::now().as_secs_f64() * 1000.0).round());
         }
     }
 
@@ -78,10 +86,19 @@ impl Stack<'_> {
         let lost = if refusal.class == Class::Identity { "and lose what it holds" } else { "and lose its data" };
         let forbidden = if self.settings.protects_data == Some(true) { ", which `protectData` forbids" } else { "" };
         let accept = refusal.consent.as_ref().map(|consent| self.how_to_accept(refusal, consent)).unwrap_or_default();
+        let facts = [refusal.since.and_then(age), refusal.missing_snapshot.map(no_snapshot), self.others(refusal)];
+        let facts: String = facts.into_iter().flatten().flat_map(|fact| ["\n  ".to_owned(), fact]).collect();
         refused(format!(
-            "{action} {lost}{forbidden}.{context}\n  next step: to keep it, {keep}.{accept}{}",
+            "{action} {lost}{forbidden}.{context}{facts}\n  next step: to keep it, {keep}.{accept}{}",
             Topic::PROTECTED_DATA
         ))
+    }
+
+    /// The engine stops at the first refusal, so only the command finds the others. It needs a project.
+    fn others(self, refusal: &Refusal<'_>) -> Option<String> {
+        let stack = refusal.stack.as_deref().filter(|_| self.frontend == Frontend::Cli && refusal.consent.is_some())?;
+        let command = Pulumi::for_stack(Some(stack)).own("check-plan");
+        Some(format!("To list every consent that this plan needs, run `{command}`."))
     }
 
     /// The lines that give the consent, in the place where the user's frontend reads settings.
@@ -128,4 +145,14 @@ impl Stack<'_> {
         };
         format!("\n  If you accept the loss{retained}, {step}{remark}")
     }
+}
+
+/// The sentence that distinguishes a resource from a recent namesake. A young one can hold data too, so it judges nothing.
+pub(crate) fn age(since: f64) -> Option<String> {
+    let time = DateTime::from_secs_f64((since / 1000.0).floor()).fmt(Format::DateTime).ok()?;
+    Some(format!("The stack created, imported or took it back at {time}."))
+}
+
+pub(crate) fn no_snapshot(advice: &str) -> String {
+    format!("No snapshot is taken, because Cloud Control ignores finalSnapshotName; {advice}.")
 }

@@ -19,9 +19,11 @@ use lifecycle::operations::advice::collision;
 use lifecycle::step::Record;
 use value::{Map, Urn};
 
+use super::consents::{Delete, Purpose};
 use super::data_loss::Refusal;
 use super::tables::{self, DeleteFacts, Deletion, Loss};
 use super::{Entry, ForceDestroy, Stack, refused};
+use crate::process::parent::Command;
 use crate::resources::Kind;
 
 /// The effect of a Delete that the table does not reject.
@@ -154,44 +156,45 @@ impl Stack<'_> {
             return None;
         }
 
-        let own = consent::of_record(urn, &record.id, record.created_at);
+        // An `up` that removes the program's last resources of this provider sends only the calls of a destroy.
+        if self.records.claims.deployed_stack().is_none() && **self.command == Command::Up {
+            self.note_deployment(urn);
+        }
+        let stack = self.records.claims.deployed_stack();
+        let purpose = match &stack {
+            Some(_) => Purpose::Up,
+            None if entry.has_other_owner() => Purpose::DestroyOfCopy,
+            None => Purpose::Destroy,
+        };
         let mut inputs = inputs();
         ForceDestroy::take(entry.kind, &mut inputs);
-        let of_inputs = consent::of_inputs(urn, &inputs);
-        let stack = self.records.claims.deployed_stack();
-        let has_inputs = stack.is_some() && self.has_consent(&of_inputs);
-        let loss = match &stack {
-            _ if entry.has_other_owner() => Loss::Foreign,
-            // Check cannot see that this consent is spent, so it may have passed a replacement.
-            Some(_) if has_inputs => Loss::Replacement,
-            Some(_) => Loss::Removal,
-            None => Loss::Destroy,
-        };
-        if !self.needs_consent(urn, class, loss)
-            || (has_inputs && !entry.annotations.spent.contains(&of_inputs))
-            || self.has_consent(&own)
-        {
+        let delete = Delete { urn, record, inputs: &inputs, spent: &entry.annotations.spent, purpose };
+        let digests = delete.missing(self.settings, |digest| self.has_consent(digest));
+        if digests.is_empty() {
             return None;
         }
 
-        // The new consent takes the place of that one, which the next Check may need again.
-        let digests = Vec::from_iter(std::iter::once(own.as_str()).chain(has_inputs.then_some(of_inputs.as_str())));
         let place = if self.is_elsewhere(entry) { format!(" in {}", self.regions(entry).0) } else { String::new() };
-        let context = match loss {
-            Loss::Foreign => "\n  A stack or project of another name deployed it, and may still use it.",
-            _ if self.is_replaced(entry) => {
-                "\n  The run's other removals may not have happened. Its successor exists, so omit any `--replace` now."
-            }
-            _ => "\n  The run's other removals may not have happened.",
-        };
+        let mut context = String::new();
+        if entry.has_other_owner() {
+            context += "\n  A stack or project of another name deployed it, and may still use it.";
+        }
+        if purpose != Purpose::DestroyOfCopy {
+            context += "\n  The run's other removals may not have happened.";
+        }
+        if purpose == Purpose::Up && self.is_replaced(entry) {
+            context += " Its successor exists, so omit any `--replace` now.";
+        }
         Some(Refusal {
             urn,
             class,
             is_planned: false,
             action: format!("this run would delete {} {}{place}", record.type_name, record.id),
             context,
-            keep: self.how_to_keep(entry, loss, current),
-            consent: Some(consent::format(&record.id, &digests)),
+            since: record.since,
+            missing_snapshot: record.missing_snapshot,
+            keep: self.how_to_keep(entry, purpose, current),
+            consent: Some(consent::format(&record.id, &Vec::from_iter(digests.iter().map(String::as_str)))),
             stack,
         })
     }
@@ -204,7 +207,7 @@ impl Stack<'_> {
         }
         let context = "\n  Another error asks about a resource of the same logical name. Answer that first, and the \
                        next run prints the consent for this one.";
-        self.refuse_loss(&Refusal { consent: None, context, ..refusal })
+        self.refuse_loss(&Refusal { consent: None, context: context.to_owned(), ..refusal })
     }
 
     fn is_declared(self, urn: &Urn) -> bool {
@@ -216,17 +219,17 @@ impl Stack<'_> {
         self.is_declared(&entry.urn) && !self.step(&entry.urn, |step| step.is_deleted_first(&entry.id))
     }
 
-    fn how_to_keep(self, entry: &Entry, loss: Loss, current: &str) -> String {
-        match loss {
-            Loss::Foreign => format!(
+    fn how_to_keep(self, entry: &Entry, purpose: Purpose, current: &str) -> String {
+        match purpose {
+            Purpose::DestroyOfCopy => format!(
                 "remove it from this stack's state. If the stack is a copy, empty its state:\n    {}\n  \
                  That changes nothing in AWS",
                 Pulumi::empty_state()
             ),
-            Loss::Destroy => "deploy the resource option `retainOnDelete` first".to_owned(),
+            Purpose::Destroy => "deploy the resource option `retainOnDelete` first".to_owned(),
             _ if !self.is_declared(&entry.urn) => {
-                "restore its declaration and deploy. If you meant to rename it, that run asks for consent to delete \
-                 the new resource. Give it, deploy, and then rename with `aliases`"
+                "restore its declaration and deploy. If you meant to rename it, an alias no longer helps: that run asks \
+                 for consent to delete the new resource. Give it, deploy, and then rename with `aliases`"
                     .to_owned()
             }
             _ if !self.is_replaced(entry) => "deploy without the flag or option that replaces it".to_owned(),

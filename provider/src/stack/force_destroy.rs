@@ -25,6 +25,13 @@ impl ForceDestroy {
         Self(inputs.remove(NAME).filter(|value| !value.unsecret().is_null()))
     }
 
+    /// Takes it off the stored inputs of a resource that is known only by its token.
+    pub(crate) fn remove(token: &str, inputs: &mut Map) {
+        if token == "aws-native:s3:Bucket" {
+            inputs.remove(NAME);
+        }
+    }
+
     pub(crate) fn put(self, inputs: &mut Map) {
         inputs.extend(self.0.map(|value| (NAME.to_owned(), value)));
     }

@@ -9,7 +9,8 @@
 //! | `spelling` | two entries are one resource if their ids differ only as a name and its ARN |
 //! | `original`, `reverts` | the facts of the take-back table; its effects |
 //! | `replacement` | a Diff or a Check stops a replacement that loses data, or that deletes first and cannot finish |
-//! | `data_loss` | whether the user has consented to a loss, and the error that asks for that |
+//! | `consents`, `data_loss` | whether the user has consented to a loss; the error that asks for that |
+//! | `plan_check` | under `check-plan`, a replacement without consent is reported instead of refused |
 //! | `unlisted_items` | the user says whether a stored item of a shared list stays, if no program is known to have dropped it |
 //! | `inline_items` | a Delete spares a separate policy or rule that the program now lists inline |
 //! | `imports` | an imported resource takes the program's inputs once a program has run |
@@ -18,8 +19,9 @@
 //! `docs/dev/engine-steps.md` has the order of the engine's calls, on which they depend.
 
 pub(crate) mod composite_ids;
+pub(crate) mod consents;
 mod copies;
-mod data_loss;
+pub(crate) mod data_loss;
 mod deletion;
 mod emptying;
 mod force_destroy;
@@ -27,13 +29,14 @@ pub(crate) mod imports;
 mod inline_items;
 mod location;
 mod original;
+pub(crate) mod plan_check;
 mod replacement;
 mod reverts;
 mod spelling;
 mod tables;
 mod unlisted_items;
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use aws::Clients;
 use aws::config::region::is_same;
@@ -52,11 +55,13 @@ use lifecycle::step::{DiffKind, Planned, Seen, Step};
 use tokio_util::sync::CancellationToken;
 use value::{Map, Urn};
 
+use crate::process::parent::Command;
 use crate::resources::{Kind, custom, object};
 
 pub(crate) use deletion::DeleteAction;
 pub(crate) use emptying::Emptying;
 pub(crate) use force_destroy::ForceDestroy;
+pub(crate) use tables::Loss;
 
 pub(crate) type RegionalClients<'a> = &'a (dyn Fn(&str) -> Arc<Clients> + Sync);
 
@@ -67,6 +72,10 @@ pub(crate) struct Stack<'a> {
     /// The provider's region.
     pub(crate) region: &'a str,
     pub(crate) frontend: Frontend,
+    /// The command of the CLI that started the plugin.
+    pub(crate) command: &'a LazyLock<Command>,
+    /// Whether [`plan_check::VARIABLE`] is set.
+    pub(crate) is_plan_check_requested: bool,
     /// The caller's account, if a lookup has found it.
     pub(crate) account: Option<&'a str>,
     pub(crate) former_regions: &'a FormerRegions,
@@ -178,7 +187,7 @@ impl Stack<'_> {
         }
     }
 
-    /// Records a call that no destroy sends.
+    /// Records that the run deploys a program, which a call that no destroy sends has shown, or the CLI's command.
     pub(crate) fn note_deployment(self, urn: &Urn) {
         let claims = &self.records.claims;
         if claims.is_engine() && claims.announce(Fact::Deploys(urn.stack().to_owned())) {
@@ -297,6 +306,7 @@ impl Stack<'_> {
         }
         self.record_location(&mut entry);
         self.record_spent(&mut entry);
+        self.record_time(&mut entry, properties);
         if let Some(key) = self.written(&entry, properties, has_failed) {
             let keys = std::iter::once(key).chain(self.other_keys(&entry, properties));
             self.records.claims.created(urn.as_str(), id, keys);

@@ -22,10 +22,11 @@ use lifecycle::model::existence;
 use lifecycle::model::requests::{DiffRequest, DiffResult, Failure};
 use lifecycle::operations::advice::data;
 use lifecycle::state::checkpoint;
-use lifecycle::step::{DiffKind, Planned, Replacement, Seen, Step};
+use lifecycle::step::{DiffKind, Planned, Replacement, Seen, Step, missing_snapshot};
 use value::{Map, Urn, Value};
 
 use super::data_loss::Refusal;
+use super::plan_check::Verdict;
 use super::tables::Loss;
 use super::{Entry, Stack, refused};
 use crate::resources::Kind;
@@ -83,7 +84,8 @@ impl Stack<'_> {
         }
 
         let Replacement { record, .. } = replacement;
-        if record.class.is_none() || record.is_unfinished {
+        let has_consent = self.has_consent(&consent::of_record(urn, &record.id, record.created_at));
+        if record.class.is_none() || record.is_unfinished || has_consent {
             return Ok(());
         }
         result.warnings.extend(entry.emptying_warning(&request.olds));
@@ -109,7 +111,7 @@ impl Stack<'_> {
     /// Judges the replacement that a resource option causes.
     pub(super) async fn judge_second_check(self, kind: Kind, urn: &Urn, seen: Seen) -> Result<(), Failure> {
         match seen {
-            Seen::Inputs(olds) => self.judge_without_diff(kind, urn, &olds),
+            Seen::Inputs(olds) => self.judge_without_diff(kind, urn, &olds).await,
             Seen::Update(update) => {
                 let causes = update.causes.join(", ");
                 let action = format!("after a change of {causes}, the option `replaceOnChanges` would replace");
@@ -124,17 +126,22 @@ impl Stack<'_> {
 
     async fn judge(self, urn: &Urn, replacement: &Replacement, action: &str, keep: &str) -> Result<(), Failure> {
         let Replacement { record, findings, .. } = replacement;
+        let digest = consent::of_record(urn, &record.id, record.created_at);
         // The deployment has the values, and repeats this call before it deletes anything.
         if replacement.is_uncertain {
             self.records.claims.announce(Fact::Speculates);
+            self.report(urn, Verdict::Uncertain(digest)).await;
             return Ok(());
         }
 
-        let digest = consent::of_record(urn, &record.id, record.created_at);
         let guarded = record
             .class
             .filter(|class| self.needs_consent(urn, *class, Loss::Replacement) && !self.has_consent(&digest));
-        if (guarded.is_none() && findings.is_empty()) || record.is_unfinished || self.is_gone(urn, record).await? {
+        if (guarded.is_none() && findings.is_empty()) || record.is_unfinished {
+            return Ok(());
+        }
+        if self.is_gone(urn, record).await? {
+            self.report(urn, Verdict::Gone(digest)).await;
             return Ok(());
         }
 
@@ -143,26 +150,38 @@ impl Stack<'_> {
             return Err(invalid_successor(urn, &action, findings));
         };
         let is_imported = self.step(urn, |step| step.is_imported);
+        if !is_imported && self.report(urn, Verdict::Refused(digest.clone())).await {
+            return Ok(());
+        }
         Err(self.refuse_loss(&Refusal {
             urn,
             class,
             is_planned: true,
             action,
-            context: "",
+            context: String::new(),
+            since: record.since,
+            missing_snapshot: record.missing_snapshot,
             keep: if is_imported { "import it with the values that it has in AWS" } else { keep }.to_owned(),
             consent: (!is_imported).then(|| consent::format(&record.id, &[&digest])),
             stack: self.records.claims.deployed_stack(),
         }))
     }
 
-    fn judge_without_diff(self, kind: Kind, urn: &Urn, olds: &Map) -> Result<(), Failure> {
+    async fn judge_without_diff(self, kind: Kind, urn: &Urn, olds: &Map) -> Result<(), Failure> {
         let Some(type_name) = kind.declared_type(olds) else { return Ok(()) };
         let class = existence::class(type_name, checkpoint::inputs_or_all(olds));
         let Some(class) = class.filter(|class| self.needs_consent(urn, *class, Loss::Replacement)) else {
             return Ok(());
         };
         let digest = consent::of_inputs(urn, olds);
-        if self.has_consent(&digest) || self.records.claims.holds(&Fact::Speculates) {
+        if self.has_consent(&digest) {
+            return Ok(());
+        }
+        if self.records.claims.holds(&Fact::Speculates) {
+            self.report(urn, Verdict::Uncertain(digest)).await;
+            return Ok(());
+        }
+        if self.report(urn, Verdict::Refused(digest.clone())).await {
             return Ok(());
         }
         Err(self.refuse_loss(&Refusal {
@@ -170,7 +189,9 @@ impl Stack<'_> {
             class,
             is_planned: true,
             action: format!("a resource option would replace {type_name} `{}`", urn.name()),
-            context: "\n  That is `replaceWith`, `deletedWith` or `replacementTrigger`.",
+            context: "\n  That is `replaceWith`, `deletedWith` or `replacementTrigger`.".to_owned(),
+            since: None,
+            missing_snapshot: missing_snapshot(type_name, olds),
             keep: "undo the change to which that option reacts. If only unknown values cause it, deploy with \
                    `--skip-preview`"
                 .to_owned(),

@@ -26,6 +26,7 @@ use lifecycle::step::{Namesake, Planned, Step};
 use value::{Map, Urn};
 
 use super::original::{self, Candidate};
+use super::plan_check::Verdict;
 use super::tables::{self, Obstacle, Revert};
 use super::{Entry, Stack, location, refused};
 use crate::resources::Kind;
@@ -139,6 +140,7 @@ impl Stack<'_> {
             old.id
         );
         (self.clients)(self.region).cloud.warn(urn.as_str(), &Secrets::of([&old.state]).hide(warning)).await;
+        self.report(urn, Verdict::taken_back(urn, &old.id)).await;
         Ok(checkpoint::inputs(&old.state).cloned())
     }
 

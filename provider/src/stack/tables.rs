@@ -5,13 +5,13 @@ use lifecycle::model::existence::Class;
 
 /// How a run would lose a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Loss {
+pub(crate) enum Loss {
     /// One that a Diff or a Check announces.
     Replacement,
-    /// Any Delete in an `up`.
+    /// Any Delete in an `up`, and the destroy of a resource that asks for a final snapshot.
     Removal,
     Destroy,
-    /// The Delete of a resource that another stack has recorded.
+    /// The destroy of a resource that another stack has recorded.
     Foreign,
 }
 

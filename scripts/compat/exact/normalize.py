@@ -4,13 +4,13 @@ Each replacement applies to one field or phrase, and only to a value of the expe
 
 Only these values may differ, each with what still counts as a difference:
 
-- The time in `__created`: a time that is neither within the call nor the request's, or a renewed time in place of a
-  kept one.
+- The time in `__created` or `__since`: a time that is neither within the call nor the request's, or a renewed time in
+  place of a kept one.
 - A request's `ClientToken`: a reused token in place of a new one, or the reverse.
 - The date, signature, invocation id and length in the HTTP headers: the access key, region, service and attempt number.
 - A continuation token of List: a token in another format.
 - The digest in a printed consent, which depends on `__created`: its key, its id and the digest's format.
-- The time at which a create was interrupted: a time outside the sweep.
+- The time at which a create was interrupted, or that a refusal prints: a time outside the sweep.
 - The number of retries within a time limit, and their countdown: the limit, any retry that differs from the others,
   and fewer than three retries.
 - The port of the scripted AWS, and the binary's path: any other address or path.
@@ -38,8 +38,8 @@ HEADERS = {
     "authorization": re.compile(r"(?<=/)\d{8}(?=/[^/]+/[^/]+/aws4_request,)|(?<=Signature=)[0-9a-f]{64}$"),
     "x-amz-date": re.compile(r"^\d{8}T\d{6}Z$"),
 }
-CREATED = "__created"
-INTERRUPTED_AT = re.compile(r"(?<=was interrupted at )\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
+TIMES = ("__created", "__since")
+EARLIER_TIME = re.compile(r"(?:(?<=was interrupted at )|(?<=took it back at ))\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
 CONSENT_DIGEST = re.compile(r"(?<=@)[0-9a-f]{16}(?=' --stack )")
 CONTINUATION_TOKEN = re.compile("[0-9a-f]{32}")
 # The provider retries for a time, with random pauses. So the number of retries varies, but is above `MAX_REPEATS`.
@@ -86,7 +86,7 @@ class Normalizer:
             seconds = datetime.fromisoformat(match[0]).timestamp()
             return "{earlier in the sweep}" if math.floor(self.context.began) <= seconds <= call.ended else match[0]
 
-        text = INTERRUPTED_AT.sub(time, text.replace(self.context.binary, "{binary}"))
+        text = EARLIER_TIME.sub(time, text.replace(self.context.binary, "{binary}"))
         text = CONSENT_DIGEST.sub("{digest}", text)
         return self.version.sub("{version}", self.address.sub("{aws}", text))
 
@@ -114,13 +114,14 @@ class Normalizer:
     def with_time(self, fields: Json, call: Call) -> Json:
         """A state's time must be that of the request's state, or else lie within the call."""
         state = fields.get("properties")
-        if not isinstance(state, dict) or type(time := state.get(CREATED)) is not int:
+        if not isinstance(state, dict):
             return fields
-        request = parse(call.request) if call.request else {}
-        if any(request.get(name, {}).get(CREATED) == time for name in ("olds", "properties")):
-            state[CREATED] = "{time in the request}"
-        elif math.floor(call.began * 1000) <= time <= math.ceil(call.ended * 1000):
-            state[CREATED] = "{time of the call}"
+        for key in (key for key in TIMES if type(state.get(key)) is int):
+            request = parse(call.request) if call.request else {}
+            if any(request.get(name, {}).get(key) == state[key] for name in ("olds", "properties")):
+                state[key] = "{time in the request}"
+            elif math.floor(call.began * 1000) <= state[key] <= math.ceil(call.ended * 1000):
+                state[key] = "{time of the call}"
         return fields
 
     def aws_request(self, request: AwsRequest, call: Call, index: int) -> Json:

@@ -26,6 +26,9 @@ use super::{ConfigError, UNLISTED_ITEMS, consent, inherit};
 /// The key of the copy in an explicit provider's inputs.
 pub const KEY: &str = "__stackProtection";
 
+/// The inputs of a provider that decide on a loss.
+pub const KEYS: [&str; 4] = [FLAG, LOSSES, consent::SETTING, KEY];
+
 const FLAG: &str = "protectData";
 const LOSSES: &str = "allowDataLoss";
 

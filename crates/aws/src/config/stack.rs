@@ -20,6 +20,8 @@ pub struct StackSettings {
     pub ignored_rules: IgnoredRules,
     pub protects_data: Option<bool>,
     allowed_losses: Vec<String>,
+    /// False if the program passes `protectData` to the provider, which then ignores the config's `allowDataLoss`.
+    pub follows_stack: bool,
     pub consents: Consents,
     /// Whether each item stays.
     pub unlisted_items: BTreeMap<String, bool>,
@@ -49,6 +51,7 @@ impl StackSettings {
             is_profile_secret: parse::Reader::new(&values).is_secret("profile"),
             ignored_rules: IgnoredRules::read(args, variables)?,
             protects_data: in_code.flag.or(of_stack.flag),
+            follows_stack,
             consents: consents.into_iter().flatten().collect(),
             unlisted_items: unlisted_items::read(&config)?.into_iter().chain(unlisted_items::read(&values)?).collect(),
             allowed_losses: in_code.into_exemptions().chain(of_stack.into_exemptions()).collect(),
@@ -69,6 +72,11 @@ impl StackSettings {
             profile
                 .map(|it| if self.is_profile_secret { Argument::Placeholder("PROFILE") } else { Argument::Known(it) }),
         )
+    }
+
+    /// The items of `allowDataLoss`.
+    pub fn into_exemptions(self) -> Vec<String> {
+        self.allowed_losses
     }
 
     /// Whether `allowDataLoss` lists this resource.

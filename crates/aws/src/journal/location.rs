@@ -7,7 +7,7 @@ use sha2::{Digest as _, Sha256};
 use crate::config::home_directory;
 
 /// The environment variable that sets the directory, or disables the journal with `off`.
-pub(crate) const VARIABLE: &str = "PULUMI_AWS_NATIVE_JOURNAL";
+pub const VARIABLE: &str = "PULUMI_AWS_NATIVE_JOURNAL";
 
 pub(super) const KEY_LENGTH: usize = 24;
 

@@ -20,6 +20,9 @@ use crate::model::requests::{ChangeKind, DiffRequest, DiffResult};
 use crate::model::resource_type::ResourceType;
 use crate::operations::advice;
 use crate::state::stored::StoredState;
+
+/// Starts the warning about an update that AWS can only sometimes apply in place.
+pub const MAY_NEED_REPLACEMENT: &str = "AWS may reject the change";
 use crate::step::DiffKind;
 
 impl Lifecycle<'_> {
@@ -191,7 +194,7 @@ fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) ->
     if !plan.conditional.is_empty() {
         let paths = plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
         warnings.push(format!(
-            "AWS may reject the change of {paths}: {cfn_type} can only sometimes update it in place; if so, {}",
+            "{MAY_NEED_REPLACEMENT} of {paths}: {cfn_type} can only sometimes update it in place; if so, {}",
             step(
                 "list that path in the resource option `replaceOnChanges` for one run, and remove the option afterward"
             )

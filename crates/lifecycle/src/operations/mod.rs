@@ -34,6 +34,7 @@ use call::operation;
 pub use call::unconvertible;
 pub use check::Absence;
 pub use delete::FailedDelete;
+pub use diff::MAY_NEED_REPLACEMENT;
 
 /// Check, Diff, Create, Read, Update and Delete for one resource type.
 #[derive(Clone, Copy)]

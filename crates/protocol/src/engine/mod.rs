@@ -3,9 +3,8 @@
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
 
-use tonic::transport::Endpoint;
+use tonic::transport::{Channel, Endpoint};
 
-use crate::channel::Channel;
 use crate::pulumirpc::engine_client;
 use crate::pulumirpc::{LogRequest, LogSeverity};
 
@@ -111,7 +110,7 @@ impl EngineClient {
 
 impl Engine {
     fn channel(&self) -> Option<Channel> {
-        self.channel.get_or_init(|| endpoint(&self.address).as_ref().map(Channel::to_engine)).clone()
+        self.channel.get_or_init(|| endpoint(&self.address).map(|endpoint| endpoint.connect_lazy())).clone()
     }
 }
 

@@ -9,8 +9,6 @@ mod host;
 mod manual;
 mod resource_limits;
 mod service;
-#[cfg(unix)]
-mod token;
 mod transcript;
 
 mod slow {

@@ -1,11 +1,11 @@
 //! The resources whose loss a consent still allows. Nothing else shows a consent that was set and then not used.
 
 use aws::config::consent::{self, Consents};
-use lifecycle::model::containers::Container;
 use lifecycle::state::stored::{StoredState, authorship};
 
 use super::records::{Record, Records};
 use super::{Finding, Kind};
+use crate::stack::ForceDestroy;
 
 pub(super) fn find(records: &Records, consents: &Consents) -> Vec<Finding> {
     if consents.digests.is_empty() {
@@ -20,9 +20,7 @@ pub(super) fn find(records: &Records, consents: &Consents) -> Vec<Finding> {
 fn is_covered(record: &Record, consents: &Consents) -> bool {
     let own = consent::of_record(&record.urn, &record.id, StoredState::creation_time(&record.outputs));
     let mut inputs = record.inputs.clone();
-    if record.token() == "aws-native:s3:Bucket" {
-        inputs.remove(Container::Bucket.input());
-    }
+    ForceDestroy::remove(record.token(), &mut inputs);
     let of_inputs = consent::of_inputs(&record.urn, &inputs);
     let is_spent = authorship::has_spent(&record.outputs, &of_inputs);
     consents.digests.contains(&own) || (consents.digests.contains(&of_inputs) && !is_spent)

@@ -18,7 +18,7 @@ use value::Value;
 
 pub(super) use self::message::{messages, summary};
 use self::records::Record;
-pub(super) use self::records::Records;
+pub(super) use self::records::{Records, sealed};
 use aws::config::consent::Consents;
 use lifecycle::diagnostics::commands::Pulumi;
 use lifecycle::inputs::autoname::has_generated_name;

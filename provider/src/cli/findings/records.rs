@@ -212,9 +212,13 @@ impl Record {
 /// Returns `None` if the properties are not an object, or are nested too deeply for a provider.
 fn properties(json: Option<&RawValue>) -> Option<Map> {
     let Some(json) = json else { return Some(Map::new()) };
-    let mut parsed = value::json::parse(json.get().as_bytes()).ok()?;
-    seal(&mut parsed);
-    parsed.as_object_mut().map(std::mem::take)
+    sealed(value::json::parse(json.get().as_bytes()).ok()?)
+}
+
+/// The members of an exported object, with an empty secret in place of each encrypted value.
+pub(in crate::cli) fn sealed(mut properties: Value) -> Option<Map> {
+    seal(&mut properties);
+    properties.as_object_mut().map(std::mem::take)
 }
 
 fn seal(value: &mut Value) {

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::driver::{Fault, OTHER_REGION, Resource, Stack, log_group, resource, role, table, vpc};
+use super::driver::{Fault, OTHER_REGION, REGION, Resource, Stack, log_group, resource, role, table, vpc};
 
 const REFUSED: &str = "was not deleted, because a stack or project of another name deployed it in eu-west-1";
 const LEFT: &str = "leaves the state but stays in eu-west-1";
@@ -80,5 +80,23 @@ fn destroy_of_a_copy_in_the_same_region_needs_consent_for_data() {
             stack.consent(&outcome);
         }
         stack.assert_destroys();
+    }
+}
+
+#[test]
+fn renamed_stack_removes_an_identity_without_consent_but_no_store() {
+    let user = resource("iam:User", json!({"userName": "ann"}));
+    for (removed, is_store) in [(log_group("app"), false), (user, false), (table("orders"), true)] {
+        let mut stack = foreign(&removed);
+        stack.settings.region = REGION;
+        let outcome = stack.up(&role("deploy").named("role"));
+        if is_store {
+            outcome.fails_with(&["another name deployed it", "restore its declaration"]).never_mentions("--all");
+            stack.consent(&outcome);
+            stack.up(&role("deploy").named("role")).succeeds();
+        } else {
+            outcome.succeeds();
+        }
+        assert_eq!(stack.cloud.resources(), ["deploy"]);
     }
 }

@@ -141,6 +141,61 @@ fn destroy_needs_no_consent_even_after_its_refresh() {
 }
 
 #[test]
+fn resource_that_asks_for_a_final_snapshot_needs_consent_even_for_a_destroy() {
+    const NO_SNAPSHOT: &str = "No snapshot is taken, because Cloud Control ignores finalSnapshotName; take a snapshot";
+    let plain = resource("elasticache:ServerlessCache", json!({"serverlessCacheName": "cache", "engine": "valkey"}));
+    let cache = plain.clone().with("finalSnapshotName", json!("last"));
+    let mut stack = with_bystander(&cache);
+    stack.run().register(&bystander()).finish().fails_with(&[NO_SNAPSHOT, "restore its declaration"]);
+    let renamed = cache.clone().with("serverlessCacheName", json!("other"));
+    stack.preview(&renamed).fails_with(&["would replace", NO_SNAPSHOT]);
+    stack.preview(&cache.clone().triggered()).fails_with(&["would replace", NO_SNAPSHOT]);
+
+    let refused = stack.destroy();
+    refused.fails_with(&[LOSES_DATA, NO_SNAPSHOT, "deploy the resource option `retainOnDelete` first"]);
+    refused.never_mentions("restore its declaration").never_mentions("check-plan");
+    stack.consent(&refused);
+    stack.assert_destroys();
+
+    Stack::disposable(&cache).assert_destroys();
+    Stack::deployed(&plain).assert_destroys();
+    Stack::deployed(&database("main").with("deleteAutomatedBackups", json!(false))).assert_destroys();
+    Stack::deployed(&resource("kms:Key", json!({"pendingWindowInDays": 7}))).assert_destroys();
+}
+
+#[test]
+fn refusal_tells_an_original_from_its_empty_copy_by_their_times() {
+    let unnamed = table("").with("tableName", json!(null));
+    let mut stack = Stack::deployed(&unnamed);
+    stack.state[0].outputs.insert("__since".to_owned(), 1_700_000_000_500.0.into());
+    let original = "The stack created, imported or took it back at 2023-11-14T22:13:20Z.";
+    stack.refresh().succeeds().reports_drift(&[]);
+    stack.up(&unnamed.clone().named("renamed")).fails_with(&[original, "an alias no longer helps"]);
+    stack.up(&unnamed).fails_with(&["took it back at 20"]).never_mentions(original);
+    stack.preview(&table("orders")).fails_with(&["would replace", original]);
+
+    Stack::deployed(&table("orders")).preview(&table("orders-v2")).fails_with(&["took it back at 20"]);
+
+    // The Go provider records no time.
+    stack.state[0].outputs.remove("__since");
+    stack.preview(&table("orders")).fails_with(&[LOSES_DATA]).never_mentions("took it back");
+}
+
+#[test]
+fn loss_with_a_consent_gets_no_caution() {
+    const CAUTION: &str = "caution: a replacement deletes";
+    Stack::disposable(&table("orders")).preview(&table("orders-v2")).warns(&[CAUTION]);
+
+    let mut stack = Stack::deployed(&table("orders"));
+    let refused = stack.preview(&table("orders-v2"));
+    stack.consent(&refused);
+    stack.up_until_deletions(&table("orders-v2")).succeeds().never_mentions(CAUTION);
+    let refused = stack.preview(&table("orders"));
+    stack.consent(&refused);
+    stack.up(&table("orders")).succeeds().never_mentions("first copy any data");
+}
+
+#[test]
 fn replace_on_changes_is_refused_in_the_second_check() {
     let mut stack = Stack::deployed(&table("orders").with("tableName", json!(null)));
     let tagged = table("").with("tableName", json!(null)).with("tags", json!([{"key": "build", "value": "2"}]));

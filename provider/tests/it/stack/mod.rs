@@ -6,6 +6,7 @@ mod accounts;
 mod candidates;
 mod claims;
 mod commands;
+mod commands_of_the_cli;
 mod consents;
 mod converted;
 mod copies;

@@ -10,8 +10,10 @@ use super::{Key, digest};
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Fact {
-    /// The run deploys the program of this stack. A destroy sends no Check, probe, Create or Update, even with `--refresh`
-    /// or `--run-program`.
+    /// The run deploys the program of this stack, as the CLI's command or a Check, probe, Create or Update shows.
+    ///
+    /// A destroy sends none of those calls, with one exception that only makes it ask for consent: under `--run-program
+    /// --continue-on-error`, a skipped dependent can get an Update with `preview` set.
     Deploys(String),
     /// The program declares the URN with this digest.
     Declares(String),

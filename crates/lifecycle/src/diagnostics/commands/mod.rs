@@ -74,6 +74,11 @@ impl<'a> Pulumi<'a> {
         format!("pulumi {command} {}", self.stack_flag())
     }
 
+    /// A command of this binary that takes no value, such as `check-plan`.
+    pub fn own(self, command: &str) -> String {
+        own(&format!("{command} {}", self.stack_flag()))
+    }
+
     pub fn refresh(self) -> String {
         self.plain("refresh")
     }

@@ -11,7 +11,7 @@ use crate::model::place::items;
 use crate::model::resource_type::ResourceType;
 use crate::state::adoption::Gap;
 use crate::state_keys::{
-    ACCOUNT, ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, SPENT, STACK, UNCLAIMED, is_envelope,
+    ACCOUNT, ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, SINCE, SPENT, STACK, UNCLAIMED, is_envelope,
 };
 
 /// How long a replaced state is kept. No call reports its deletion to the state that replaced it.
@@ -31,6 +31,8 @@ pub struct Annotations {
     pub previous: Vec<Predecessor>,
     /// The digests of inputs that `allowDataLossOnce` had when the stack got this resource, so that they do not cover it.
     pub spent: Vec<String>,
+    /// The time of the create in Unix milliseconds, if the outputs need none to order the entries of one identifier.
+    pub since: Option<f64>,
     /// Set until a program has repeated the inputs.
     pub takeover: Option<Takeover>,
     /// True, possibly as a secret.
@@ -76,6 +78,7 @@ impl Annotations {
             stack,
             previous: previous.iter().filter_map(Predecessor::parse).filter(is_recent).collect(),
             spent: items(spent.as_ref()).iter().filter_map(|it| it.unsecret().as_str()).map(str::to_owned).collect(),
+            since: outputs.remove(SINCE).and_then(|time| time.unsecret().as_number()),
             takeover: outputs.remove(ASSUMED).map(|paths| Takeover::Converted(AssumedPaths::parse(&paths))).or(import),
             force_destroy: outputs.remove(FORCE_DESTROY).filter(|flag| flag.unsecret().as_bool() == Some(true)),
         }
@@ -86,6 +89,7 @@ impl Annotations {
         outputs.extend(self.region.map(|region| (REGION.to_owned(), hide(region.into()))));
         outputs.extend(self.account.map(|account| (ACCOUNT.to_owned(), account.into())));
         outputs.extend(self.stack.map(|stack| (STACK.to_owned(), stack.into())));
+        outputs.extend(self.since.map(|time| (SINCE.to_owned(), time.into())));
         outputs.extend(self.takeover.is_some().then(|| (MARKED.to_owned(), true.into())));
         if let Some(Takeover::Converted(paths)) = self.takeover {
             outputs.insert(ASSUMED.to_owned(), paths.serialize());

@@ -1,9 +1,10 @@
-//! The verdict of `examples/ci/check_plan.py`, compared with the deployment that follows it.
+//! The verdict of `check-plan`, compared with the deployment that follows it.
 
 use serde_json::json;
 
 use super::*;
 
+const PASSED: &str = "No consent is missing.\n";
 const TOPIC: &str = "  alerts: {type: 'aws-native:sns:Topic'}\n";
 const ORDERS: &str = "  orders: {type: 'aws-native:sqs:Queue', properties: {queueName: orders}}\n";
 const JOBS: &str = "  jobs: {type: 'aws-native:sqs:Queue', properties: {queueName: jobs}}\n";
@@ -35,16 +36,17 @@ impl Stack {
     }
 
     #[track_caller]
-    fn script(&self, flags: &[&str], exit_code: i32) -> String {
-        let mut python = self.0.sandbox.process("python3".as_ref()).unwrap();
-        python.env("RUST_PROVIDER", built(PLUGIN).unwrap().parent().unwrap());
-        output(python.arg(repository().join("examples/ci/check_plan.py")).arg("dev").args(flags), exit_code)
+    fn check_plan(&self, flags: &[&str], exit_code: i32) -> String {
+        output(
+            self.0.sandbox.process(built(PLUGIN).unwrap().as_ref()).unwrap().arg("check-plan").args(flags),
+            exit_code,
+        )
     }
 
-    /// Asserts that the script names exactly these resources, and that the deployment refuses exactly those.
+    /// Asserts that the command names exactly these resources, and that the deployment refuses exactly those.
     #[track_caller]
     fn check(&self, refused: &[&str]) -> String {
-        let printed = self.script(&[], i32::from(!refused.is_empty()));
+        let printed = self.check_plan(&[], i32::from(!refused.is_empty()));
         let errors = printed.lines().filter(|line| line.starts_with("error: data at risk in "));
         let mut names = Vec::from_iter(errors.filter_map(|line| line.rsplit("::").next()));
         names.sort_unstable();
@@ -59,8 +61,9 @@ impl Stack {
     }
 
     fn paste(&self, printed: &str) {
-        let command = printed.lines().find(|line| line.contains("pulumi config set")).unwrap();
-        output(self.0.sandbox.process("sh".as_ref()).unwrap().args(["-c", command]), 0);
+        let commands = Vec::from_iter(printed.lines().filter(|line| line.contains("pulumi config set")));
+        assert!(!commands.is_empty(), "{printed}");
+        output(self.0.sandbox.process("sh".as_ref()).unwrap().args(["-ec", &commands.join("\n")]), 0);
     }
 
     /// Runs an `up` whose deletes AWS denies.
@@ -81,7 +84,7 @@ fn each_class_follows_the_setting_and_the_printed_list_allows_all_at_once() {
     stack.write("", &[]);
     let printed = stack.check(&["jobs", "orders"]);
     stack.write(printed.lines().find(|line| line.contains("{value: ")).unwrap(), &[]);
-    assert_eq!(stack.check(&[]), "");
+    assert_eq!(stack.check(&[]), PASSED);
 }
 
 #[test]
@@ -125,7 +128,9 @@ fn revert_that_takes_the_old_resource_back_needs_only_the_consent_of_the_preview
     stack.write("aws-native:protectData: false", &[&ORDERS.replace("Name: orders", "Name: orders-v2")]);
     stack.fail_deletes();
     stack.write("", &[ORDERS]);
-    stack.paste(&stack.0.sandbox.run(&["preview"]).unwrap().all());
+    let printed = stack.check_plan(&[], 1);
+    assert_contains(&printed, &["1 consent is missing"]);
+    stack.paste(&printed);
     stack.check(&[]);
 }
 
@@ -139,9 +144,9 @@ fn consent_for_inputs_covers_the_old_record_and_not_its_successor() {
     };
     let stack = Stack::deployed(&[&queue(1)]);
     stack.write("", &[&queue(2)]);
-    let refusal = stack.0.sandbox.run(&["preview"]).unwrap().all();
-    assert_contains(&refusal, &["inputs@i"]);
-    stack.paste(&refusal);
+    let printed = stack.check_plan(&[], 1);
+    assert_contains(&printed, &["orders@i"]);
+    stack.paste(&printed);
     stack.fail_deletes();
     stack.check(&[]);
     stack.write("", &[]);
@@ -173,11 +178,89 @@ fn resource_without_a_class_fails_only_under_strict_until_it_is_listed() {
     let extension = "  extra: {type: 'aws-native:index:ExtensionResource', properties: {type: 'AWS::SQS::Queue', properties: {QueueName: extra}}}\n";
     let stack = Stack::deployed(&[bucket, object, extension]);
     stack.write("", &[bucket, extension]);
-    assert_contains(&stack.script(&[], 0), &["warning: ", "::page is deleted or replaced"]);
-    assert_contains(&stack.script(&["--strict"], 1), &["error: ", "::page is deleted or replaced"]);
+    assert_contains(&stack.check_plan(&[], 0), &["warning: ", "::page is deleted or replaced"]);
+    assert_contains(&stack.check_plan(&["--strict"], 1), &["error: ", "::page is deleted or replaced"]);
     stack.write("aws-native:allowDataLoss: {value: [page]}", &[bucket, extension]);
-    assert_eq!(stack.script(&["--strict"], 0), "");
+    assert_eq!(stack.check_plan(&["--strict"], 0), PASSED);
 
     stack.write("", &[bucket]);
     stack.check(&["extra"]);
+}
+
+/// The path and the content of each file below a folder.
+fn files(folder: &std::path::Path) -> Vec<(PathBuf, Vec<u8>)> {
+    let mut paths = Vec::from_iter(fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()));
+    paths.sort();
+    let read = |path: PathBuf| if path.is_dir() { files(&path) } else { vec![(path.clone(), fs::read(path).unwrap())] };
+    paths.into_iter().flat_map(read).collect()
+}
+
+#[test]
+fn one_run_lists_every_replacement_and_removal_and_changes_no_file() {
+    let own = "  own: {type: 'pulumi:providers:aws-native', properties: {region: eu-west-1, protectData: true}}\n";
+    let groups = |prefix: &str| {
+        String::from_iter([("a", ""), ("b", ""), ("c", "provider: '${own}'")].map(|(name, options)| {
+            format!(
+                "  {name}: {{type: 'aws-native:logs:LogGroup', properties: {{logGroupName: {prefix}-{name}}}, \
+                 options: {{{options}}}}}\n"
+            )
+        }))
+    };
+    let stack = Stack::deployed(&[own, &groups("old"), ORDERS]);
+    stack.write("", &[own, &groups("new")]);
+    let refused = stack.0.sandbox.run(&["preview"]).unwrap();
+    assert_contains(&refused.all(), &["and lose what it holds", "check-plan --stack dev`"]);
+
+    let before = files(stack.0.sandbox.program().parent().unwrap());
+    let printed = stack.check_plan(&["--stack", "dev"], 1);
+    assert_contains(&printed, &["::a\n", "::b\n", "::c\n", "::orders\n", "4 consents are missing"]);
+    assert!(files(stack.0.sandbox.program().parent().unwrap()) == before);
+
+    let mut up = stack.0.sandbox.process("pulumi".as_ref()).unwrap();
+    up.env("PULUMI_AWS_NATIVE_CHECK_PLAN", "true").args(["up", "--yes"]);
+    let up = up.output().unwrap();
+    assert_contains(&String::from_utf8_lossy(&up.stdout), &["and lose what it holds"]);
+    assert_eq!(stack.0.cloud.resources("AWS::Logs::LogGroup").unwrap().len(), 3);
+
+    stack.paste(&printed);
+    assert_eq!(stack.check(&[]), PASSED);
+}
+
+#[test]
+fn new_logical_name_is_a_loss_until_it_has_an_alias_and_so_is_a_tainted_store() {
+    let stack = Stack::deployed(&["  orders: {type: 'aws-native:sqs:Queue'}\n"]);
+    stack.write("", &["  sales: {type: 'aws-native:sqs:Queue'}\n"]);
+    assert_contains(&stack.check_plan(&[], 1), &["::orders\n", "`aliases`"]);
+    let alias = "urn:pulumi:dev::shop::aws-native:sqs:Queue::orders";
+    stack.write("", &[&format!("  sales: {{type: 'aws-native:sqs:Queue', options: {{aliases: ['{alias}']}}}}\n")]);
+    assert_eq!(stack.check(&[]), PASSED);
+
+    stack.0.sandbox.succeed(&["state", "taint", "--yes", &alias.replace("orders", "sales")]).unwrap();
+    stack.paste(&stack.check_plan(&[], 1));
+    assert_eq!(stack.check(&[]), PASSED);
+}
+
+#[test]
+fn other_failure_of_the_preview_shows_its_errors_without_the_plan() {
+    let stack = Stack::deployed(&[]);
+    stack.write("", &[&ORDERS.replace("queueName", "queueNam")]);
+    let printed = stack.check_plan(&[], 1);
+    assert!(printed.contains("queueNam") && !printed.contains("\"steps\""), "{printed}");
+    assert_contains(&stack.check_plan(&["--stack", "absent"], 1), &["no stack named"]);
+}
+
+/// Projects have copied `check_plan_script.py` from `examples/ci` of 1.85.1010.
+#[test]
+fn script_of_an_earlier_release_still_judges_a_plan() {
+    let stack = Stack::deployed(&[ORDERS, LOGS]);
+    let script = |exit_code| {
+        let mut python = stack.0.sandbox.process("python3".as_ref()).unwrap();
+        python.env("RUST_PROVIDER", built(PLUGIN).unwrap().parent().unwrap());
+        output(python.arg(repository().join("tests/tests/e2e/cli/slow/check_plan_script.py")).arg("dev"), exit_code)
+    };
+    stack.write("", &[]);
+    let printed = script(1);
+    assert!(printed.contains("Queue::orders\n") && !printed.contains("::logs"), "{printed}");
+    stack.paste(&stack.check_plan(&[], 1));
+    assert_eq!(script(0), "");
 }
