@@ -6,10 +6,12 @@
 //! | [`lumirpc`], [`ubx`] | the 2017 provider contract and the UbxPlugin service, also generated |
 //! | [`codec`] | property value encoding |
 //! | [`plugin`] | plugin startup and shutdown |
+//! | [`channel`] | connections to the engine and to plugins, with their token |
 //! | [`engine`] | logging through the engine |
 //! | [`schema`] | streaming a large package schema |
 //! | [`status`] | gRPC statuses with details that the engine understands |
 
+pub mod channel;
 pub mod codec;
 pub mod engine;
 pub mod plugin;

@@ -1,13 +1,20 @@
 //! Looks up the caller's account with STS.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use aws_sdk_sts::config::http::HttpResponse;
 use aws_sdk_sts::config::retry::RetryConfig;
 use aws_sdk_sts::config::timeout::TimeoutConfig;
 use aws_sdk_sts::error::ProvideErrorMetadata;
+use aws_smithy_runtime_api::box_error::BoxError;
+use aws_smithy_runtime_api::client::interceptors::Intercept;
+use aws_smithy_runtime_api::client::interceptors::context::BeforeTransmitInterceptorContextRef;
+use aws_smithy_runtime_api::client::runtime_components::RuntimeComponents;
+use aws_smithy_types::config_bag::ConfigBag;
 use lifecycle::cloud::common_codes::Kind;
 use lifecycle::diagnostics::hints::CHECK_NETWORK;
+use tokio::sync::Notify;
 
 use super::diagnosis::MissingCredentials;
 use super::{Session, rejection};
@@ -17,7 +24,8 @@ use crate::http::guard::{describe_transport_error, never_connected};
 /// The time limit for one response, which excludes fetching credentials and connecting. STS runs no resource handler.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// The same for a lookup whose failure is harmless, as on a network without STS.
+/// The time limit of an optional lookup, as on a network without STS. It includes connecting, but not fetching
+/// credentials: a slow `credential_process` or chain of roles would otherwise turn the account guard off.
 const OPTIONAL_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// A failure to establish the AWS identity.
@@ -50,7 +58,26 @@ pub(super) struct Caller {
 enum Purpose {
     Validation,
     Operation,
-    Optional,
+}
+
+/// Signals that a request has its credentials and is about to be sent.
+#[derive(Debug)]
+struct Signed(Arc<Notify>);
+
+impl Intercept for Signed {
+    fn name(&self) -> &'static str {
+        "AwsNativeSigned"
+    }
+
+    fn read_before_transmit(
+        &self,
+        _context: &BeforeTransmitInterceptorContextRef<'_>,
+        _components: &RuntimeComponents,
+        _config: &mut ConfigBag,
+    ) -> Result<(), BoxError> {
+        self.0.notify_one();
+        Ok(())
+    }
 }
 
 impl Session {
@@ -70,11 +97,25 @@ impl Session {
 
     /// [`Self::account`] with one short attempt, for a provider that skips the validation.
     pub async fn try_account(&self) -> Option<&str> {
-        self.account_for(Purpose::Optional).await.ok()
+        let signed = Arc::new(Notify::new());
+        let config =
+            aws_sdk_sts::Config::builder().retry_config(RetryConfig::disabled()).interceptor(Signed(signed.clone()));
+        let deadline = async {
+            signed.notified().await;
+            tokio::time::sleep(OPTIONAL_TIMEOUT).await;
+        };
+        tokio::select! {
+            biased;
+            caller = self.caller.get_or_try_init(|| self.fetch_caller(Purpose::Operation, config)) => {
+                caller.ok().map(|caller| caller.account.as_str())
+            }
+            () = deadline => None,
+        }
     }
 
     async fn account_for(&self, purpose: Purpose) -> Result<&str, IdentityError> {
-        self.caller.get_or_try_init(|| self.fetch_caller(purpose)).await.map(|caller| caller.account.as_str())
+        let fetch = || self.fetch_caller(purpose, aws_sdk_sts::Config::builder());
+        self.caller.get_or_try_init(fetch).await.map(|caller| caller.account.as_str())
     }
 
     /// Returns the account ID, if already fetched.
@@ -87,14 +128,13 @@ impl Session {
         self.caller.get().and_then(|caller| caller.arn.as_deref())
     }
 
-    async fn fetch_caller(&self, purpose: Purpose) -> Result<Caller, IdentityError> {
+    async fn fetch_caller(
+        &self,
+        purpose: Purpose,
+        config: aws_sdk_sts::config::Builder,
+    ) -> Result<Caller, IdentityError> {
         let timeouts = self.sts.config().timeout_config().map(TimeoutConfig::to_builder).unwrap_or_default();
-        let mut config = aws_sdk_sts::Config::builder();
-        let mut timeout = RESPONSE_TIMEOUT;
-        if purpose == Purpose::Optional {
-            (config, timeout) = (config.retry_config(RetryConfig::disabled()), OPTIONAL_TIMEOUT);
-        }
-        let config = config.timeout_config(timeouts.read_timeout(timeout).build());
+        let config = config.timeout_config(timeouts.read_timeout(RESPONSE_TIMEOUT).build());
         match self.sts.get_caller_identity().customize().config_override(config).send().await {
             Ok(identity) => identity
                 .account

@@ -145,6 +145,7 @@ fn base_config(
     let timeouts = TimeoutConfig::builder().connect_timeout(CONNECT_TIMEOUT).operation_attempt_timeout(ATTEMPT_TIMEOUT);
     // With `latest`, an update of the SDK would change the documented retries. Later versions wait a twentieth as long
     // before a retry, and repeat a call with an expired web identity token until the attempts run out.
+    // The pin does not reach the renewal of `aws login`, whose client has the latest behavior and three attempts.
     #[expect(deprecated, reason = "every version but the latest is")]
     let behavior = BehaviorVersion::v2026_01_12();
     let mut builder = SdkConfig::builder()

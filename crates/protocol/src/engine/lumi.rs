@@ -2,9 +2,9 @@
 
 use prost_types::value::Kind;
 use tokio::time::timeout;
-use tonic::transport::Channel;
 
 use super::{EngineClient, TIMEOUT};
+use crate::channel::Channel;
 use crate::lumirpc::engine_client::EngineClient as Client;
 use crate::lumirpc::{LogRequest, ReadLocationRequest};
 use crate::pulumirpc::LogSeverity;

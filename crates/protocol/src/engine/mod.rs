@@ -3,8 +3,9 @@
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
 
-use tonic::transport::{Channel, Endpoint};
+use tonic::transport::Endpoint;
 
+use crate::channel::Channel;
 use crate::pulumirpc::engine_client;
 use crate::pulumirpc::{LogRequest, LogSeverity};
 
@@ -110,7 +111,7 @@ impl EngineClient {
 
 impl Engine {
     fn channel(&self) -> Option<Channel> {
-        self.channel.get_or_init(|| endpoint(&self.address).map(|endpoint| endpoint.connect_lazy())).clone()
+        self.channel.get_or_init(|| endpoint(&self.address).as_ref().map(Channel::to_engine)).clone()
     }
 }
 

@@ -6,6 +6,7 @@ use tokio_util::sync::CancellationToken;
 use tonic::Code;
 
 use super::PluginError;
+use crate::channel::Channel;
 use crate::engine;
 use crate::health::HealthCheckRequest;
 use crate::health::health_client::HealthClient;
@@ -60,18 +61,19 @@ pub fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
     Ok(())
 }
 
-/// Checks the engine's health after each `interval` and returns on any error other than `Unimplemented`.
+/// Checks the engine's health after each `interval` and returns once the engine is gone.
 pub async fn engine_lost(address: &str, interval: Duration) {
     let Some(endpoint) = engine::endpoint(address) else {
         // An invalid address disables monitoring.
         return std::future::pending().await;
     };
-    let mut client = HealthClient::new(endpoint.timeout(HEALTH_TIMEOUT).connect_lazy());
+    let mut client = HealthClient::new(Channel::to_engine(&endpoint.timeout(HEALTH_TIMEOUT)));
     loop {
         tokio::time::sleep(interval).await;
         match client.check(HealthCheckRequest::default()).await {
             Ok(_) => {}
-            Err(status) if status.code() == Code::Unimplemented => {}
+            // An engine that rejects the call, as after a wrapper has dropped the token, is still running.
+            Err(status) if matches!(status.code(), Code::Unimplemented | Code::Unauthenticated) => {}
             Err(status) => {
                 tracing::info!(code = ?status.code(), "the engine is gone");
                 return;

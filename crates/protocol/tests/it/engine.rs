@@ -1,14 +1,20 @@
 //! Engine logging and health checks.
 
+use std::convert::Infallible;
+use std::process::Command;
 use std::sync::Arc;
+use std::task::{Context, Poll};
 use std::time::Duration;
 
+use protocol::channel::TOKEN_VARIABLE;
 use protocol::engine::EngineClient;
-use protocol::plugin::{listen, serve, shutdown::engine_lost};
+use protocol::plugin::{Access, listen, serve, serve_restricted, shutdown::engine_lost};
 use protocol::pulumirpc::engine_server::{Engine, EngineServer};
 use protocol::pulumirpc::*;
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
+use tonic::body::Body;
+use tonic::codegen::{Service, http};
 use tonic::{Request, Response, Status};
 
 struct RecordingEngine {
@@ -110,4 +116,63 @@ async fn engine_without_health_service_counts_as_alive() {
     let (address, _messages, _stop) = start().await;
     let lost = engine_lost(&address, Duration::from_millis(1));
     assert!(tokio::time::timeout(Duration::from_millis(200), lost).await.is_err());
+}
+
+const TOKEN: &str = "the-token-of-this-engine";
+
+/// Reports the path of each call, and implements none.
+#[derive(Clone)]
+struct Paths(mpsc::UnboundedSender<String>);
+
+impl Service<http::Request<Body>> for Paths {
+    type Response = http::Response<Body>;
+    type Error = Infallible;
+    type Future = std::future::Ready<Result<Self::Response, Infallible>>;
+
+    fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
+        Poll::Ready(Ok(()))
+    }
+
+    fn call(&mut self, request: http::Request<Body>) -> Self::Future {
+        let _ = self.0.send(request.uri().path().to_owned());
+        std::future::ready(Ok(Status::unimplemented("").into_http()))
+    }
+}
+
+/// Starts an engine that requires [`TOKEN`]. Returns its address, and the paths of the calls that it accepts.
+async fn start_with_token() -> (String, mpsc::UnboundedReceiver<String>) {
+    let (sender, paths) = mpsc::unbounded_channel();
+    let listener = listen::bind(None).await.unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    let access = Access::new(Some(TOKEN), TOKEN_VARIABLE).unwrap();
+    tokio::spawn(serve_restricted(listener.into(), access, Paths(sender), CancellationToken::new()));
+    (address, paths)
+}
+
+#[tokio::test]
+#[allow(clippy::disallowed_methods, reason = "the test runs itself again, because it cannot set a variable")]
+async fn logs_and_health_checks_carry_the_token() {
+    if !std::env::var(TOKEN_VARIABLE).is_ok_and(|token| token == TOKEN) {
+        let mut test = Command::new(std::env::current_exe().unwrap());
+        let output = test.arg("logs_and_health_checks_carry_the_token").env(TOKEN_VARIABLE, TOKEN).output().unwrap();
+        let printed = String::from_utf8_lossy(&output.stdout);
+        assert!(printed.contains("ok. 1 passed"), "{printed}");
+        return;
+    }
+
+    let (address, mut paths) = start_with_token().await;
+    EngineClient::attached(&address).warning("urn", "accepted").await;
+    assert_eq!(paths.try_recv().unwrap(), "/pulumirpc.Engine/Log");
+
+    tokio::spawn(async move { engine_lost(&address, Duration::from_millis(1)).await });
+    let path = tokio::time::timeout(Duration::from_secs(30), paths.recv()).await.unwrap();
+    assert_eq!(path.unwrap(), "/grpc.health.v1.Health/Check");
+}
+
+#[tokio::test]
+async fn engine_that_rejects_the_health_check_counts_as_alive() {
+    let (address, mut paths) = start_with_token().await;
+    let lost = engine_lost(&address, Duration::from_millis(1));
+    assert!(tokio::time::timeout(Duration::from_millis(200), lost).await.is_err());
+    assert!(paths.try_recv().is_err());
 }

@@ -78,7 +78,7 @@ impl Request {
         let path = environment::plugin("resource", AWS_PACKAGE).ok_or("the plugin is missing; install it")?;
         let mut command = Command::new(path);
         let plugin = ChildServer::start(command.current_dir(folder).env("PULUMI_AWS_NATIVE_JOURNAL", "off")).await?;
-        let mut client = ProviderClient::configure(&plugin.address, settings.as_object()).await?;
+        let mut client = ProviderClient::configure(plugin.channel()?, settings.as_object()).await?;
         if self.wants_region {
             location.region = Some(client.invoke("getRegion", "region").await?.trim().to_ascii_lowercase());
         }

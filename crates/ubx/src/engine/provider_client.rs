@@ -1,11 +1,9 @@
 //! A gRPC client for the functions of the AWS provider.
 
-use std::fmt::Display;
-
+use protocol::channel::Channel;
 use protocol::codec::{EncodeOptions, decode_lossless, encode};
 use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
 use protocol::pulumirpc::{ConfigureRequest, InvokeRequest};
-use tonic::transport::Channel;
 use value::Map;
 
 use crate::artifact::AWS_PACKAGE;
@@ -13,9 +11,8 @@ use crate::artifact::AWS_PACKAGE;
 pub(super) struct ProviderClient(ResourceProviderClient<Channel>);
 
 impl ProviderClient {
-    pub(super) async fn configure(address: &(impl Display + Sync), settings: Option<&Map>) -> Result<Self, String> {
-        let address = format!("http://{address}");
-        let mut client = ResourceProviderClient::connect(address).await.map_err(|error| error.to_string())?;
+    pub(super) async fn configure(channel: Channel, settings: Option<&Map>) -> Result<Self, String> {
+        let mut client = ResourceProviderClient::new(channel);
         let args = settings.map(|settings| encode(settings, EncodeOptions::KEEP));
         let request = ConfigureRequest { args, ..ConfigureRequest::default() };
         client.configure(request).await.map_err(|status| status.message().to_owned())?;

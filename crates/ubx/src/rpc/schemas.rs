@@ -44,7 +44,7 @@ impl SchemaCache {
 
 async fn fetch(path: &Path) -> Result<Package, tower::BoxError> {
     let plugin = ChildServer::start(&mut Command::new(path)).await?;
-    let client = ResourceProviderClient::connect(format!("http://{}", plugin.address)).await?;
+    let client = ResourceProviderClient::new(plugin.channel()?);
     let response = client.max_decoding_message_size(MAX_MESSAGE_BYTES).get_schema(GetSchemaRequest::default()).await?;
     Ok(Package::parse(response.into_inner().schema)?)
 }

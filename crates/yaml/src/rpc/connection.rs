@@ -4,20 +4,30 @@ use std::io::Write as _;
 use std::time::Duration;
 
 use annotate_snippets::Renderer;
+use protocol::channel::Channel;
 use protocol::pulumirpc::engine_client::EngineClient;
 use protocol::pulumirpc::{LogRequest, LogSeverity};
 use tonic::Status;
-use tonic::transport::{Channel, Endpoint};
+use tonic::transport::Endpoint;
 
 use crate::diagnostic::{Diagnostics, Severity};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Returns a channel that connects on first use.
+/// Returns a channel to a server of the engine, which connects on first use.
 pub(super) fn channel(address: &str) -> Result<Channel, Status> {
+    Ok(Channel::to_engine(&endpoint(address)?))
+}
+
+/// The same for a plugin that this host has started.
+pub(super) fn plugin_channel(port: u16) -> Result<Channel, Status> {
+    Ok(Channel::to_child(&endpoint(&format!("127.0.0.1:{port}"))?))
+}
+
+fn endpoint(address: &str) -> Result<Endpoint, Status> {
     let endpoint = Endpoint::from_shared(format!("http://{address}"))
         .map_err(|_| Status::invalid_argument(format!("expected an engine address as HOST:PORT, found {address:?}")))?;
-    Ok(endpoint.connect_timeout(CONNECT_TIMEOUT).connect_lazy())
+    Ok(endpoint.connect_timeout(CONNECT_TIMEOUT))
 }
 
 /// Sends new diagnostics to the engine, or to stderr if the engine is gone.

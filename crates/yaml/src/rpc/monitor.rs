@@ -3,10 +3,10 @@
 use std::cell::Cell;
 use std::path::Path;
 
+use protocol::channel::Channel;
 use protocol::pulumirpc::engine_client::EngineClient;
 use protocol::pulumirpc::resource_monitor_client::ResourceMonitorClient;
 use protocol::{MAX_MESSAGE_BYTES, pulumirpc as wire};
-use tonic::transport::Channel;
 use tonic::{Code, Status};
 use url::Url;
 use value::Map;

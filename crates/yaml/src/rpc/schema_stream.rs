@@ -3,9 +3,9 @@
 use bytes::{BufMut as _, Bytes};
 use http_body_util::{BodyExt as _, Full};
 use package_schema::Compactor;
+use protocol::channel::Channel;
 use tonic::body::Body;
 use tonic::codegen::{Service as _, http};
-use tonic::transport::Channel;
 use tonic::{Code, Status};
 
 /// The gRPC compression flag and message length, and the tag of the only field. The field's length follows as a varint.

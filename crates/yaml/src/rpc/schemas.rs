@@ -14,6 +14,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use package_schema::Compactor;
+use protocol::channel::{TOKEN_VARIABLE, child_token};
 use protocol::loader;
 use protocol::pulumirpc::parameterize_request::{Parameters, ParametersValue};
 use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
@@ -22,7 +23,7 @@ use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::process::Command;
 use tonic::Status;
 
-use super::connection::channel;
+use super::connection::{channel, plugin_channel};
 use super::schema_stream::get_schema;
 use super::worker;
 use crate::packages::SchemaSource;
@@ -106,6 +107,7 @@ async fn query_plugin(
     compactor: Compactor,
 ) -> Result<Bytes, Status> {
     let mut plugin = Command::new(executable)
+        .env(TOKEN_VARIABLE, child_token())
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
@@ -117,7 +119,7 @@ async fn query_plugin(
         BufReader::new(stdout).read_line(&mut line).await?;
     }
     let port: u16 = line.trim().parse().map_err(|_| Status::unavailable("the plugin did not print a port"))?;
-    let channel = channel(&format!("127.0.0.1:{port}"))?;
+    let channel = plugin_channel(port)?;
 
     let mut request = GetSchemaRequest::default();
     if let Some(Parameter { name, version, value }) = parameter {

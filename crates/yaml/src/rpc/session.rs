@@ -7,9 +7,9 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use protocol::channel::Channel;
 use protocol::pulumirpc as wire;
 use tonic::Status;
-use tonic::transport::Channel;
 use value::{Map, Urn, Value};
 
 use super::connection::{channel, show};

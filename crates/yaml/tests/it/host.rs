@@ -1,12 +1,13 @@
-//! A host process with a fake engine and a project directory.
+//! A host process with a project directory, and a fake engine whose servers require a token.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::sync::Arc;
 
+use protocol::channel::TOKEN_VARIABLE;
 use protocol::loader::loader_server::LoaderServer;
-use protocol::plugin::{self, GrpcService};
+use protocol::plugin::{self, Access, GrpcService};
 use protocol::pulumirpc as wire;
 use protocol::pulumirpc::engine_server::EngineServer;
 use protocol::pulumirpc::language_runtime_client::LanguageRuntimeClient;
@@ -20,6 +21,7 @@ use tonic::transport::Channel;
 use crate::fake_engine::FakeEngine;
 
 pub const BINARY: &str = env!("CARGO_BIN_EXE_pulumi-language-yaml");
+pub const TOKEN: &str = "the-token-of-this-engine";
 
 pub struct Host {
     pub engine: Arc<FakeEngine>,
@@ -47,6 +49,7 @@ impl Host {
             .current_dir(parent.path())
             .args(["-root=/ignored", "--compiler", "ignored", &serve(EngineServer::from_arc(engine.clone())).await])
             .envs(switches.iter().map(|name| (name, "true")))
+            .env(TOKEN_VARIABLE, TOKEN)
             .stdout(Stdio::piped())
             .kill_on_drop(true)
             .spawn()
@@ -98,7 +101,8 @@ pub fn write(path: &Path, content: impl AsRef<[u8]>) {
 pub async fn serve(service: impl GrpcService) -> String {
     let listener = plugin::listen::bind(None).await.unwrap();
     let address = listener.local_addr().unwrap().to_string();
-    tokio::spawn(plugin::serve(listener, service, CancellationToken::new()));
+    let access = Access::new(Some(TOKEN), TOKEN_VARIABLE).unwrap();
+    tokio::spawn(plugin::serve_restricted(listener.into(), access, service, CancellationToken::new()));
     address
 }
 

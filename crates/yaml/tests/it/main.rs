@@ -9,6 +9,8 @@ mod host;
 mod manual;
 mod resource_limits;
 mod service;
+#[cfg(unix)]
+mod token;
 mod transcript;
 
 mod slow {

@@ -314,6 +314,43 @@ async fn a_credential_process_may_run_for_a_minute() {
     assert!(error.contains("did not finish within 60 s"), "{error}");
 }
 
+/// The listener accepts nothing, so the TLS handshake or the response never comes.
+#[tokio::test(start_paused = true)]
+async fn optional_lookup_ends_after_three_seconds_wherever_it_stalls() {
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    for scheme in ["https", "http"] {
+        let session = connect(&configuration(&format!("{scheme}://{}", listener.local_addr().unwrap()), &[])).unwrap();
+        let start = tokio::time::Instant::now();
+        assert_eq!(session.try_account().await, None);
+        assert_eq!(start.elapsed().as_secs(), 3, "{scheme}");
+    }
+}
+
+#[cfg(unix)]
+#[tokio::test(start_paused = true)]
+async fn slow_credentials_do_not_use_up_the_time_of_an_optional_lookup() {
+    // While a blocking task runs, only `advance` moves the clock.
+    let (_sender, never) = std::sync::mpsc::channel::<()>();
+    tokio::task::spawn_blocking(move || never.recv());
+
+    let folder = tempfile::tempdir().unwrap();
+    let (file, pipe) = (folder.path().join("credentials"), folder.path().join("pipe"));
+    assert!(std::process::Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+    std::fs::write(&file, format!("[p]\ncredential_process = cat {pipe:?}\n")).unwrap();
+    let server = Server::start(|_, _| xml(200, IDENTITY)).await;
+    let settings = [("sharedCredentialsFile", file.to_str().unwrap()), ("profile", "p")];
+    let session = connect(&configuration(&server.url, &[NO_KEYS, settings].concat())).unwrap();
+
+    let answer_late = async {
+        // The pipe opens once the process reads it.
+        let mut pipe = tokio::task::spawn_blocking(|| std::fs::File::create(pipe)).await.unwrap().unwrap();
+        tokio::time::advance(std::time::Duration::from_secs(50)).await;
+        std::io::Write::write_all(&mut pipe, br#"{"Version": 1, "AccessKeyId": "AK", "SecretAccessKey": "SK"}"#)
+            .unwrap();
+    };
+    assert_eq!(tokio::join!(session.try_account(), answer_late).0, Some("111122223333"));
+}
+
 #[cfg(unix)]
 #[tokio::test]
 async fn waiting_requests_share_a_failed_prompt() {

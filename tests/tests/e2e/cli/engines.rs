@@ -3,6 +3,8 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 
+use protocol::channel::TOKEN_VARIABLE;
+use protocol::plugin::{self, Access};
 use protocol::pulumirpc::CheckRequest;
 use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
 use serde_json::json;
@@ -11,8 +13,11 @@ use tests::harness::cloud::Cloud;
 use tests::harness::provider::structure;
 use tests::harness::sandbox::Sandbox;
 use tests::harness::service::Service;
+use tokio_util::sync::CancellationToken;
+use tonic::body::Body;
+use tonic::codegen::http;
 use tonic::transport::Channel;
-use tonic::{Code, Request};
+use tonic::{Code, Request, Status};
 use tonic_prost::ProstCodec;
 
 use super::{PLUGIN, assert_contains, output, provider};
@@ -69,6 +74,30 @@ async fn check_config2_is_unimplemented_so_that_the_engine_falls_back() {
     let request = CheckRequest { news: Some(structure(&json!({"maxRetries": "many"}))), ..Default::default() };
     let response = ResourceProviderClient::new(channel).check_config(request).await.unwrap().into_inner();
     assert_eq!(Vec::from_iter(response.failures.into_iter().map(|failure| failure.property)), ["maxRetries"]);
+}
+
+/// An SDK can also set the variable for an engine before 3.283, which sends no token, as this test's client does not.
+#[tokio::test]
+async fn provider_sends_the_token_with_a_warning_and_demands_none() {
+    const TOKEN: &str = "the-token-of-this-engine";
+    let listener = plugin::listen::bind(None).await.unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    let (sender, accepted) = std::sync::mpsc::channel();
+    let engine = tower::service_fn(move |request: http::Request<Body>| {
+        sender.send(request.uri().path().to_owned()).unwrap();
+        async { Ok(Status::unimplemented("stub engine").into_http()) }
+    });
+    let access = Access::new(Some(TOKEN), TOKEN_VARIABLE).unwrap();
+    tokio::spawn(plugin::serve_restricted(listener.into(), access, engine, CancellationToken::new()));
+
+    let cloud = Cloud::start().unwrap();
+    let sandbox = Sandbox::empty(cloud.url()).unwrap();
+    let mut command = sandbox.process(&built(PLUGIN).unwrap()).unwrap();
+    let plugin = Service::start(command.arg(address).env(TOKEN_VARIABLE, TOKEN)).unwrap();
+    let mut client = ResourceProviderClient::connect(format!("http://127.0.0.1:{}", plugin.address)).await.unwrap();
+    let request = CheckRequest { news: Some(structure(&json!({"maxRetrys": 3}))), ..Default::default() };
+    client.check_config(request).await.unwrap();
+    assert_eq!(accepted.try_recv().as_deref(), Ok("/pulumirpc.Engine/Log"));
 }
 
 mod slow {

@@ -16,6 +16,7 @@
 //! | a misspelled service in `endpoints` | sends requests to AWS | fails or warns |
 //! | `AWS_ENDPOINT_URL` or `endpoint_url` | not for a profile's or web identity's credentials | for every service |
 //! | the endpoint that renews `aws login` | also from `endpoints` or the profile | only from the environment |
+//! | server errors at the renewal of `aws login` | outlasts four | fails after three attempts |
 
 use super::{IdentityError, MissingCredentials};
 use crate::config::{self, ConfigError, Connection, Environment};

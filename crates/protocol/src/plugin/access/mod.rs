@@ -27,7 +27,8 @@ enum Rule {
     Owner {
         token_variable: &'static str,
     },
-    /// The owner, or anyone if the system does not name callers. Pulumi's protocol has no token to fall back on.
+    /// The owner, or anyone if the system does not name callers. The engine's token is no fallback: an SDK can set its
+    /// variable for an engine that does not send it.
     Plugin,
     Token(Arc<str>),
     Reject(Status),
