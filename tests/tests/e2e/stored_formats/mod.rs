@@ -20,6 +20,7 @@ mod release_1_85_1006;
 mod release_1_85_1007;
 mod release_1_85_1008;
 mod release_1_85_1009;
+mod release_1_85_1010;
 mod run;
 mod stack;
 mod state;

@@ -5,19 +5,6 @@ use crate::support::assert_settled;
 
 const RELEASE: Release = Release("release-1.85.1009");
 
-#[test]
-fn stack_plans_nothing_and_its_printed_exemption_covers_only_its_resource() {
-    let cloud = RELEASE.cloud("stack");
-    let sandbox = RELEASE.open_project("stack", &cloud);
-    assert_eq!(steps(&sandbox), [""; 0]);
-
-    sandbox.edit("tableName: orders", "tableName: orders-v2").unwrap();
-    sandbox.up().unwrap();
-    assert_settled(&sandbox);
-    sandbox.edit("queueName: jobs", "queueName: jobs-v2").unwrap();
-    assert_contains(&sandbox.up().unwrap_err().to_string(), "and lose its data");
-}
-
 mod slow {
     use serde_json::Value as Json;
     use tests::harness::cloud::Cloud;
@@ -47,6 +34,19 @@ mod slow {
         let mut ids = Vec::from_iter(cloud.all_resources().unwrap().into_iter().map(|(_, id, _)| id));
         ids.sort();
         ids
+    }
+
+    #[test]
+    fn stack_plans_nothing_and_its_printed_exemption_covers_only_its_resource() {
+        let cloud = RELEASE.cloud("stack");
+        let sandbox = RELEASE.open_project("stack", &cloud);
+        assert_eq!(steps(&sandbox), [""; 0]);
+
+        sandbox.edit("tableName: orders", "tableName: orders-v2").unwrap();
+        sandbox.up().unwrap();
+        assert_settled(&sandbox);
+        sandbox.edit("queueName: jobs", "queueName: jobs-v2").unwrap();
+        assert_contains(&sandbox.up().unwrap_err().to_string(), "and lose its data");
     }
 
     #[test]

@@ -100,15 +100,21 @@ impl Run {
 
     /// Runs Check and Update.
     pub(super) async fn update(&self, old: &Entry, program: &Json) {
+        self.try_update(old, program, &[]).await.unwrap();
+    }
+
+    /// The same, with the paths of `ignoreChanges`.
+    pub(super) async fn try_update(&self, old: &Entry, program: &Json, ignored: &[&str]) -> Result<(), Status> {
         let request = rpc::UpdateRequest {
             urn: old.urn.clone(),
             id: old.id.clone(),
             olds: Some(old.outputs.clone()),
             old_inputs: Some(old.inputs.clone()),
             news: self.check(&old.urn, Some(old.inputs.clone()), program).await,
+            ignore_changes: ignored.iter().map(|path| (*path).to_owned()).collect(),
             ..Default::default()
         };
-        self.client().update(request).await.unwrap();
+        self.client().update(request).await.map(drop)
     }
 
     pub(super) async fn refresh(&self, old: &Entry) -> Entry {
