@@ -42,7 +42,7 @@ class ListProperty(NamedTuple):
 
 def cases() -> Iterator[tuple[Trial, Scenario]]:
     yield from signed_cache_behavior()
-    yield capacity_provider_without_key()
+    yield from capacity_provider_without_key()
     yield replaced_method_setting()
     yield foreign_lifecycle_rule()
 
@@ -64,12 +64,17 @@ def signed_cache_behavior() -> Iterator[tuple[Trial, Scenario]]:
     yield behaviors.case("insert", old=[paid], before=[signed_and_drifted], new=[public, paid])
 
 
-def capacity_provider_without_key() -> tuple[Trial, Scenario]:
+def capacity_provider_without_key() -> Iterator[tuple[Trial, Scenario]]:
     rest = {"ServiceName": "web", "TaskDefinition": "web:1"}
     strategy = ListProperty("ECS::Service", rest, ("CapacityProviderStrategy",), "Base")
 
     steady, spot = ({"CapacityProvider": name, "Weight": 1} for name in ("FARGATE", "FARGATE_SPOT"))
-    return strategy.case("append", old=[steady], before=[steady | {"Weight": 3, "Base": 4}], new=[steady, spot])
+    yield strategy.case("append", old=[steady], before=[steady | {"Weight": 3, "Base": 4}], new=[steady, spot])
+
+    edited = [steady | {"Weight": 2}, spot]
+    trial, scenario = strategy.case("append+sibling", old=[steady], before=[steady | {"Base": 4}], new=edited)
+    # The oracle lets an `added` value go, because an invented one may be invalid.
+    yield trial._replace(history=History.REFRESHED, kind="filled"), scenario
 
 
 def replaced_method_setting() -> tuple[Trial, Scenario]:

@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use metadata::view::Type;
 use value::Value;
 
+use super::keys::are_distinct;
 use super::passes::unpaired;
 use super::{Element, Pairs, has_another_key};
 use crate::compare::hints;
@@ -58,6 +59,13 @@ pub(super) fn contradicted(certain: &Pairs<'_>, guessed: &Pairs<'_>, element: Pl
     let suggested = Search::after(certain, element).suggested(Clue::Strong);
     let contrary = suggested.into_iter().filter(|(own, other)| guessed.second_index(*own) != Some(*other));
     contrary.flat_map(|(own, other)| [Some(own), guessed.first_index(other)]).flatten().collect()
+}
+
+/// The unpaired elements of the second list that may live on in an unpaired one of the first, judging by a strong clue.
+pub(super) fn suspected(pairs: &Pairs<'_>, element: Place) -> impl Iterator<Item = usize> {
+    let Pairs { first, second, .. } = *pairs;
+    let suggested = Search::after(pairs, element).suggested(Clue::Strong).into_iter();
+    suggested.filter(move |(own, other)| !are_distinct(&first[*own], &second[*other], element)).map(|(_, other)| other)
 }
 
 /// Equal elements go first, because content also matches an element that has more properties.

@@ -50,6 +50,21 @@ pub(super) fn string_at<'v>(item: &'v Value, name: &str) -> Option<&'v str> {
     item.unsecret().get(name)?.unsecret().as_str()
 }
 
+/// The strings in an object, each with the name of its property, in a fixed order. Returns `None` if there are none.
+pub(super) fn all_strings(item: &Value) -> Option<Vec<(&str, &str)>> {
+    item.unsecret().as_object()?;
+    let (mut pending, mut strings) = (vec![("", item)], Vec::new());
+    while let Some((name, value)) = pending.pop() {
+        match value.unsecret() {
+            Value::Object(members) => pending.extend(members.iter().map(|(name, member)| (name.as_str(), member))),
+            Value::Array(items) => pending.extend(items.iter().map(|item| (name, item))),
+            other => strings.extend(other.as_str().filter(|text| !text.is_empty()).map(|text| (name, text))),
+        }
+    }
+    strings.sort_unstable();
+    Some(strings).filter(|strings| !strings.is_empty())
+}
+
 /// The properties that are named like identifiers, in order of preference. The element may lack some.
 pub(super) fn key_properties(item: &Value, element: Place) -> impl Iterator<Item = &str> {
     let mut names: Vec<&str> = KEYS.to_vec();

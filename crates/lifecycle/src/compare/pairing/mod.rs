@@ -26,7 +26,8 @@
 //! A value that the program does not set stays with its element only if that element is recognized. A key inside a
 //! nested object, such as the name of an agent memory's strategy, does not count, so an edit of that strategy drops
 //! what someone has set on it, as with the Go provider. An element without a key, such as a stage's method setting,
-//! loses such a value if the edit also changes the list's length, or if one of the program's values has drifted.
+//! is not recognized if one edit changes both a string in it and the list's length, or if one of the program's values
+//! has drifted.
 //! Conversely, replacing one such element by another in one edit looks like a rename, and the new one keeps the value.
 
 mod clues;
@@ -62,10 +63,11 @@ pub enum By {
     Name,
     /// [`Self::Name`], and the position.
     Index,
-    /// [`Self::for_patch`] of the list at this place, and similarity in a set that keeps its length.
+    /// [`Self::for_patch`] of the list at this place. In a set also the same strings, and similarity if it keeps its length.
     ///
-    /// An edited element of a set may have no key, as a stage's method setting has none. It is then the similar element
-    /// that has no partner, unless a key or a create-only value shows it to be another one.
+    /// An edited element of a set may have no key, as a stage's method setting has none. It is then the element that
+    /// differs only in numbers and booleans, or else the similar one that has no partner, unless a key or a create-only
+    /// value shows it to be another one.
     Edit(Place),
     /// [`Self::Name`], any string that is unique in both lists, even an optional one, and the fallback.
     UniqueString(Fallback),
@@ -132,8 +134,9 @@ impl<'a> Pairs<'a> {
             By::Index => self.up_to_names(element).positions(),
             By::Edit(list) if list.is_set() && is_as_long => {
                 let keys = [&KEYS[..], &identifier_properties(first, place)].concat();
-                self.up_to_names(element).similarity(Veto::Keys(keys, place))
+                self.up_to_names(element).same_strings(place).similarity(Veto::Keys(keys, place))
             }
+            By::Edit(list) if list.is_set() => self.up_to_names(element).same_strings(place),
             By::Edit(list) => self.by(By::for_patch(list), element),
             By::UniqueString(fallback) => {
                 let pairs = self.up_to_names(element).unique_strings(place);

@@ -7,7 +7,7 @@ use value::Value;
 use value::equality::equal_ignoring_secrets;
 
 use super::keys::{
-    KEYS, SURE_KEYS, are_distinct, create_only_matches, has_another_key, identifier_properties, identity,
+    KEYS, SURE_KEYS, all_strings, are_distinct, create_only_matches, has_another_key, identifier_properties, identity,
     key_properties, string_at, string_properties,
 };
 use super::similarity::{Search, Veto};
@@ -150,6 +150,23 @@ impl<'a> Pairs<'a> {
                 {
                     self.found[own] = Some(other);
                 }
+            }
+        }
+        self
+    }
+
+    /// Pairs the objects that have the same strings at any depth, if no other element of either list has those.
+    pub(super) fn same_strings(mut self, element: Place) -> Self {
+        if self.is_complete() {
+            return self;
+        }
+
+        let Self { first, second, .. } = self;
+        let mut free: HashSet<usize> = self.unpaired().1.into_iter().collect();
+        let [all_own, all_other] = [first, second].map(|items| (items, Vec::from_iter(0..items.len())));
+        for (own, other) in unique_pairs(all_own, all_other, all_strings) {
+            if self.found[own].is_none() && !are_distinct(&first[own], &second[other], element) && free.remove(&other) {
+                self.found[own] = Some(other);
             }
         }
         self

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use value::{Map, Value};
 
-use super::clues::{Basis, Link, by_clues, contradicted};
+use super::clues::{Basis, Link, by_clues, contradicted, suspected};
 use super::{By, Pairs, has_another_key};
 use crate::compare::input_context::InputPath;
 use crate::model::place::{Place, present};
@@ -58,6 +58,10 @@ impl<'a> Pairing<'a> {
             for index in contradicted(&by_name, &new_to_old, element) {
                 disputed.extend(new_to_old.separate(index).and_then(|old| old_to_live.second_index(old)));
             }
+        }
+        // An edit that keeps the length is the way out of this dispute, so it must have none.
+        if new.len() != old.len() && !are_interchangeable(&old_to_live) {
+            disputed.extend(suspected(&new_to_old, element).filter_map(|old| old_to_live.second_index(old)));
         }
         disputed.retain(|live| direct.first_index(*live).is_none());
 

@@ -9,10 +9,6 @@ async fn an_edited_list_stops_until_a_refresh_has_shown_the_change() {
     let provider = |name: &str, weight: u32| json!({"CapacityProvider": name, "Weight": weight});
     let based = |weight| json!([with(&provider("FARGATE", weight), &json!({"Base": 4}))]);
     let both = |weight| json!([provider("FARGATE", weight), provider("FARGATE_SPOT", 9)]);
-    let methods = List { token: "apigateway:Stage", pointer: "/MethodSettings", other: "/Description" };
-    let method =
-        |path: &str, limit: u32| json!({"HttpMethod": "GET", "ResourcePath": path, "ThrottlingBurstLimit": limit});
-    let cached = json!([with(&method("/a", 1), &json!({"CachingEnabled": true}))]);
     let (one, two) = (json!([rule("logs", 30)]), json!([rule("logs", 30), rule("tmp", 1)]));
     for (list, old, changed, new, named) in [
         (RULES, one.clone(), json!([rule("logs", 3650)]), two.clone(), "[0].expirationInDays (id \"logs\") is 3650"),
@@ -25,14 +21,6 @@ async fn an_edited_list_stops_until_a_refresh_has_shown_the_change() {
             "[0] (id \"logs\") was removed",
         ),
         (STRATEGY, json!([provider("FARGATE", 1)]), based(3), both(1), "capacityProviderStrategy[0].base is 4"),
-        (STRATEGY, json!([provider("FARGATE", 1)]), based(1), both(2), "capacityProviderStrategy[0].base is 4"),
-        (
-            methods,
-            json!([method("/a", 1)]),
-            cached,
-            json!([method("/a", 2), method("/b", 3)]),
-            "cachingEnabled is true",
-        ),
     ] {
         for history in HISTORIES {
             let mut scene = list.deploy(history, old.clone()).await;
