@@ -6,9 +6,9 @@ use metadata::model::EqualityHint;
 use metadata::view::Type;
 use value::Value;
 
-use super::Versions;
+use super::{Versions, principals};
 use crate::compare::{document, policy};
-use crate::model::place::{Place, unsecret_mut};
+use crate::model::place::{Place, items, member, unsecret_mut};
 
 const STATEMENT: &str = "Statement";
 
@@ -32,7 +32,7 @@ pub(super) fn free_form(place: Place) -> Place {
 }
 
 /// Parses each version, and spells their statements alike. Returns `None` unless the live and the patched one parse.
-pub(super) fn open(versions: Versions<Option<&Value>>) -> Option<Versions<Option<Value>>> {
+pub(super) fn open(versions: Versions<Option<&Value>>, place: Place) -> Option<Versions<Option<Value>>> {
     // A stored read that has known drift is no baseline, because no plan has shown that drift.
     let has_drifted = versions.old.map(Value::unsecret) != versions.drifted.map(Value::unsecret);
     let stored = if has_drifted { versions.old } else { versions.stored };
@@ -41,24 +41,32 @@ pub(super) fn open(versions: Versions<Option<&Value>>) -> Option<Versions<Option
     opened.live.as_ref().zip(opened.patched.as_ref())?;
 
     let mut spellings = HashMap::new();
-    let Versions { old, new, stored, live, patched, drifted } = &mut opened;
-    for document in [old, new, stored, live, patched, drifted].into_iter().flatten() {
-        let Some(statements) = document.as_object_mut().and_then(|members| members.get_mut(STATEMENT)) else {
-            continue;
-        };
-        for statement in as_list(statements) {
-            with_lists(statement);
-            if let Some((canonical, _)) = policy::canonical_statement(statement) {
-                *statement = spellings.entry(canonical.to_string()).or_insert_with(|| statement.clone()).clone();
-            }
+    let mut respell = |statement: &mut Value| {
+        with_lists(statement);
+        if let Some((canonical, _)) = policy::canonical_statement(statement) {
+            *statement = spellings.entry(canonical.to_string()).or_insert_with(|| statement.clone()).clone();
         }
+    };
+    let Versions { old, new, stored, live, patched, drifted } = &mut opened;
+    for document in [old, new, &mut *stored] {
+        statements(document).iter_mut().for_each(&mut respell);
+    }
+    statements(live).iter_mut().for_each(with_lists);
+    principals::restore_deleted(statements(live), items(member(stored.as_ref(), STATEMENT)), free_form(place));
+    for document in [live, patched, drifted] {
+        statements(document).iter_mut().for_each(&mut respell);
     }
     Some(opened)
 }
 
+fn statements(document: &mut Option<Value>) -> &mut [Value] {
+    let members = document.as_mut().and_then(Value::as_object_mut);
+    members.and_then(|members| members.get_mut(STATEMENT)).map(as_list).unwrap_or_default()
+}
+
 /// IAM returns a list of one as its only item.
 fn with_lists(statement: &mut Value) {
-    for (name, member) in statement.as_object_mut().into_iter().flatten() {
+    for (name, member) in unsecret_mut(statement).as_object_mut().into_iter().flatten() {
         match name.as_str() {
             "Action" | "NotAction" | "Resource" | "NotResource" => _ = as_list(member),
             "Principal" | "NotPrincipal" => members(member).for_each(|principals| _ = as_list(principals)),
@@ -69,7 +77,7 @@ fn with_lists(statement: &mut Value) {
 }
 
 fn members(value: &mut Value) -> impl Iterator<Item = &mut Value> {
-    value.as_object_mut().into_iter().flat_map(|members| members.values_mut())
+    unsecret_mut(value).as_object_mut().into_iter().flat_map(|members| members.values_mut())
 }
 
 fn as_list(value: &mut Value) -> &mut [Value] {

@@ -14,6 +14,7 @@
 //! | has changed, and `ignoreChanges` keeps it beside a write-only secret | a stop |
 //! | is omitted because no read tells its entry from another | a warning, or a stop if it has changed or is ignored |
 //! | is dropped, but only repeats or encodes a value beside it that stays | nothing |
+//! | is the id that AWS shows for a deleted principal | nothing |
 //!
 //! This looks only at the patched model, so it covers every pass of the merge.
 //!
@@ -23,6 +24,7 @@
 mod copies;
 mod documents;
 mod entries;
+mod principals;
 mod report;
 mod values;
 
@@ -225,7 +227,7 @@ impl<'a> Audit<'a> {
             if stored == live && old == drifted {
                 return;
             }
-            if let Some(opened) = documents::open(site.versions) {
+            if let Some(opened) = documents::open(site.versions, place) {
                 let versions = opened.as_ref().map(Option::as_ref);
                 let site = Site { versions, is_in_document: true, disputed: None, ..site.clone() };
                 return self.value(documents::free_form(place), &site, At::live(InputPath::NOWHERE));

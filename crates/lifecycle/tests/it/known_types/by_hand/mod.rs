@@ -16,6 +16,7 @@ mod lookalikes;
 mod moved_values;
 mod overwritten;
 mod pairing;
+mod principals;
 mod properties;
 mod resent_lists;
 mod trimmed;
