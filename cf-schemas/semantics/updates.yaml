@@ -1330,6 +1330,17 @@ ordered:
     source: Batch API reference, ComputeResource
     evidence: inferred
 
+# Top-level lists whose items do not depend on each other, like tags. An edit of one item sends the others as AWS has
+# them. A wrong row mixes two people's changes into a list that neither has chosen.
+#   key: the property that identifies an item.
+independent:
+  # Autoscaling moves the capacity of each index.
+  - type: AWS::DynamoDB::Table
+    paths: [GlobalSecondaryIndexes]
+    key: IndexName
+    source: DynamoDB API reference, GlobalSecondaryIndexUpdate
+    evidence: inferred
+
 # Entries that the inputs of an import omit, because a program that lists them could not be updated. The checkpoint has them.
 #   entry, key: as in `excluded`. The empty string also matches an absent value.
 not-imported:

@@ -30,6 +30,7 @@ pub struct Table {
     kept: Vec<Row>,
     growing: Vec<Row>,
     ordered: Vec<Row>,
+    independent: Vec<Row>,
     not_imported: Vec<Row>,
 }
 
@@ -113,6 +114,7 @@ pub fn emit(table: &Table) -> TokenStream {
         rows("KEPT", &table.kept),
         rows("GROWING", &table.growing),
         rows("ORDERED", &table.ordered),
+        rows("INDEPENDENT", &table.independent),
         rows("NOT_IMPORTED", &table.not_imported),
     ])
 }

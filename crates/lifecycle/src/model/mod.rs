@@ -6,6 +6,7 @@ pub mod detector;
 pub mod dynamic_type;
 pub mod existence;
 pub mod ignore_changes;
+pub(crate) mod item_key;
 pub(crate) mod keyed_list;
 pub mod marks;
 pub mod names;

@@ -175,7 +175,7 @@ impl From<Failure> for UpdateError {
 
 struct Sent {
     outcome: UpdateOutcome,
-    /// The inputs of the last patch, if ignored values make them differ from the engine's.
+    /// The inputs of the last patch, if ignored values or kept items make them differ from the engine's.
     preserved: Option<Preserved>,
 }
 
@@ -241,7 +241,9 @@ impl<T: CloudControl> Updater<'_, T> {
 
         let record = |updated: StoredState| {
             let updated = updated.with_ignored_originals(&state, &self.sides.ignore_changes);
-            if preserved.is_some() { updated.with_inputs(news) } else { updated }
+            let Some(Preserved { kept, .. }) = &preserved else { return updated };
+            let written = kept.written_items(news);
+            written.fold(updated.with_inputs(news), |state, (list, items)| state.with_written_items(list, &items))
         };
         let (updated, failure) = match outcome {
             UpdateOutcome::Nothing(model) => {

@@ -44,7 +44,7 @@ pub(super) fn after_write(olds: &Map, news: &Map, returned: &Map, live: &Map, ob
 
 /// The properties of `returned` from which an update has dropped an ignored input, with that input put back.
 ///
-/// `inputs` are the engine's, and `sent` lacks their ignored values that were removed in AWS. Without this record, the next
+/// `inputs` are the engine's, and `sent` lacks their ignored values and tags that were removed in AWS. Without this record, the next
 /// update would take such a value for one that AWS never returns, and send it.
 pub(super) fn with_dropped(inputs: &Map, sent: &Map, mut returned: Map, object: Object) -> Map {
     let original = returned.clone();
@@ -58,6 +58,9 @@ fn restore_members(inputs: &Map, sent: &Map, returned: &mut Map, shape: Shape) {
         let Some(place) = shape.part(name) else { continue };
         match (sent.get(name), returned.get_mut(name)) {
             (None, None | Some(Value::Null)) => _ = returned.insert(name.clone(), input.clone()),
+            (Some(sent), None | Some(Value::Null)) if is_empty(sent.unsecret()) && !is_empty(input.unsecret()) => {
+                returned.insert(name.clone(), input.clone());
+            }
             (Some(sent), Some(returned)) if sent != input => restore(input, sent, returned, place),
             _ => {}
         }

@@ -4,21 +4,21 @@
 //! keep secrets marked. `{"tags": false, "environment": {"variables": {"TOKEN": true}}}` means that the request had
 //! tags and one secret variable.
 //!
-//! The outline of an update has only what that changed, down to the keys of maps and tags, so that the values of others
-//! beside them are not taken for its effects. Keys that are secret stay so.
+//! The outline of an update has only what that changed, down to the keys of maps and of [independent items](ItemKey),
+//! so that the values of others beside them are not taken for its effects. Keys that are secret stay so.
 
 use std::collections::BTreeSet;
 
-use metadata::view::Type;
+use metadata::view::{Resource, Type};
 use serde_json::Value as Json;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
 use super::import::project_value;
 use super::secrets::{secret_if, wrap};
+use crate::model::item_key::ItemKey;
 use crate::model::place::{Object, Place, Shape, items, present, unsecret_mut};
 use crate::model::resource_type::ResourceType;
-use crate::model::tags;
 
 /// Some types are recursive, and the journal's reader limits the depth of a line.
 const MAX_DEPTH: usize = 16;
@@ -33,8 +33,8 @@ impl Outline {
     }
 
     /// The paths at which two sets of inputs differ.
-    pub(super) fn of_edit(old: &Map, new: &Map, object: Object) -> Self {
-        Self(edit([old, new], Shape::Declared(object), MAX_DEPTH))
+    pub(super) fn of_edit(old: &Map, new: &Map, resource_type: ResourceType) -> Self {
+        Self(edit(resource_type.resource, [old, new], Shape::Declared(Object::of(resource_type)), MAX_DEPTH))
     }
 
     pub fn parse(stored: &Value) -> Self {
@@ -56,8 +56,8 @@ impl Outline {
     }
 
     /// Gives `inputs` the values that `source` has at the outline's paths.
-    pub(super) fn overlay(&self, mut inputs: Map, source: &Map) -> Map {
-        overlay(&self.0, &mut inputs, source);
+    pub(super) fn overlay(&self, mut inputs: Map, source: &Map, resource: Resource) -> Map {
+        overlay(resource, &self.0, &mut inputs, source);
         inputs
     }
 
@@ -98,7 +98,7 @@ impl Outline {
     /// Adds the live values at the outline's paths that `inputs` lacks. A value that `earlier` already had is AWS's
     /// default rather than an effect of the request.
     pub(super) fn claim(&self, inputs: &mut Map, live: &Map, earlier: &Map, resource_type: ResourceType) {
-        claim(&self.0, inputs, live, earlier, Shape::Declared(Object::of(resource_type)));
+        claim(resource_type.resource, &self.0, inputs, live, earlier, Shape::Declared(Object::of(resource_type)));
     }
 }
 
@@ -117,31 +117,33 @@ fn outline(inputs: &Map, shape: Shape, depth: usize) -> Map {
     paths
 }
 
-fn edit(sides: [&Map; 2], shape: Shape, depth: usize) -> Map {
+fn edit(resource: Resource, sides: [&Map; 2], shape: Shape, depth: usize) -> Map {
     let mut paths = Map::new();
     for name in BTreeSet::from_iter(sides.into_iter().flat_map(Map::keys)) {
         let [old, new] = sides.map(|side| side.get(name));
         let Some(value) = new.or(old).filter(|_| old != new) else { continue };
-        let parts = shape.part(name).filter(|_| depth > 0).and_then(|place| edited_parts([old, new], place, depth));
+        let parts =
+            shape.part(name).filter(|_| depth > 0).and_then(|place| edited_parts(resource, [old, new], place, depth));
         paths.insert(name.clone(), parts.unwrap_or_else(|| value.contains_secret().into()));
     }
     paths
 }
 
 /// Returns `None` for a value that a patch sends whole.
-fn edited_parts(sides: [Option<&Value>; 2], place: Place, depth: usize) -> Option<Value> {
+fn edited_parts(resource: Resource, sides: [Option<&Value>; 2], place: Place, depth: usize) -> Option<Value> {
     let values = || sides.into_iter().flatten();
     let (mut is_secret, shape) = (values().any(Value::is_secret), place.shape(values().last()?.unsecret()));
     let paths = match shape {
-        Shape::Items(_) if place.holds_tags() => {
+        Shape::Items(_) => {
+            let key = ItemKey::of_list(resource, place)?;
             let all = || sides.into_iter().flat_map(items);
-            let has_secret_key = |tag: &Value| {
-                tag.any(&|part| part.is_secret() && (part == tag || part.unsecret().as_str() == tags::key(tag)))
+            let has_secret_key = |item: &Value| {
+                item.any(&|part| part.is_secret() && (part == item || part.unsecret().as_str() == key.of(item)))
             };
             is_secret |= all().any(has_secret_key);
-            all().all(|tag| tags::key(tag).is_some()).then_some(())?;
-            let [old, new] = sides.map(by_key);
-            edit([&old, &new], Shape::Leaf, 0)
+            all().all(|item| key.of(item).is_some()).then_some(())?;
+            let [old, new] = sides.map(|list| by_key(list, key));
+            edit(resource, [&old, &new], Shape::Leaf, 0)
         }
         Shape::Entries(_) if !place.holds_tags() && (place.is_document() || !matches!(place.ty, Type::Map(_))) => {
             return None;
@@ -149,18 +151,23 @@ fn edited_parts(sides: [Option<&Value>; 2], place: Place, depth: usize) -> Optio
         Shape::Declared(_) | Shape::Entries(_) => {
             let none = Map::new();
             let [old, new] = sides.map(|side| side.map_or(Some(&none), |value| value.unsecret().as_object()));
-            edit([old?, new?], shape, depth - 1)
+            edit(resource, [old?, new?], shape, depth - 1)
         }
-        Shape::Items(_) | Shape::Leaf => return None,
+        Shape::Leaf => return None,
     };
     Some(secret_if(is_secret, paths.into()))
 }
 
-fn by_key(tags: Option<&Value>) -> Map {
-    items(tags).iter().filter_map(|tag| Some((tags::key(tag)?.to_owned(), tag.clone()))).collect()
+fn by_key(list: Option<&Value>, key: ItemKey) -> Map {
+    items(list).iter().filter_map(|item| Some((key.of(item)?.to_owned(), item.clone()))).collect()
 }
 
-fn overlay(paths: &Map, inputs: &mut Map, source: &Map) {
+/// The key of a list whose items an outline names.
+fn item_key(resource: Resource, name: &str) -> ItemKey {
+    ItemKey::of_row(resource, name).unwrap_or(ItemKey::Tag)
+}
+
+fn overlay(resource: Resource, paths: &Map, inputs: &mut Map, source: &Map) {
     for (name, node) in paths {
         let Some(value) = source.get(name) else {
             inputs.remove(name);
@@ -171,18 +178,19 @@ fn overlay(paths: &Map, inputs: &mut Map, source: &Map) {
         let merged = match (node.unsecret().as_object(), value.unsecret(), input.map(Value::into_unsecret)) {
             (Some(paths), Value::Object(source), input @ (None | Some(Value::Object(_)))) => {
                 let mut input = input.unwrap_or_else(|| Map::new().into());
-                input.as_object_mut().into_iter().for_each(|members| overlay(paths, members, source));
+                input.as_object_mut().into_iter().for_each(|members| overlay(resource, paths, members, source));
                 secret_if(is_secret, input)
             }
             (Some(paths), Value::Array(_), input @ (None | Some(Value::Array(_)))) => {
-                let is_changed = |tag: &Value| tags::key(tag).is_some_and(|key| paths.contains_key(key));
-                let mut changed = by_key(Some(value));
+                let key = item_key(resource, name);
+                let is_changed = |item: &Value| key.of(item).is_some_and(|key| paths.contains_key(key));
+                let mut changed = by_key(Some(value), key);
                 changed.retain(|key, _| paths.contains_key(key));
                 let in_place =
-                    |tag: &Value| if is_changed(tag) { changed.remove(tags::key(tag)?) } else { Some(tag.clone()) };
-                let mut tags = Vec::from_iter(items(input.as_ref()).iter().filter_map(in_place));
-                tags.extend(changed.into_values());
-                secret_if(is_secret, tags.into())
+                    |item: &Value| if is_changed(item) { changed.remove(key.of(item)?) } else { Some(item.clone()) };
+                let mut list = Vec::from_iter(items(input.as_ref()).iter().filter_map(in_place));
+                list.extend(changed.into_values());
+                secret_if(is_secret, list.into())
             }
             _ => value.clone(),
         };
@@ -249,7 +257,7 @@ fn mark(paths: &Map, live: &mut Map) {
     }
 }
 
-fn claim(paths: &Map, inputs: &mut Map, live: &Map, earlier: &Map, shape: Shape) {
+fn claim(resource: Resource, paths: &Map, inputs: &mut Map, live: &Map, earlier: &Map, shape: Shape) {
     let none = Map::new();
     for (name, node) in paths {
         let (Some(actual), Some(place)) = (present(live.get(name)), shape.part(name)) else { continue };
@@ -263,15 +271,16 @@ fn claim(paths: &Map, inputs: &mut Map, live: &Map, earlier: &Map, shape: Shape)
             (Value::Object(paths), Value::Object(members), input @ (None | Some(Value::Object(_)))) => {
                 let mut claimed = input.and_then(Value::as_object).cloned().unwrap_or_default();
                 let earlier = earlier.and_then(|earlier| earlier.unsecret().as_object());
-                claim(paths, &mut claimed, members, earlier.unwrap_or(&none), place.shape(actual.unsecret()));
+                claim(resource, paths, &mut claimed, members, earlier.unwrap_or(&none), place.shape(actual.unsecret()));
                 if !claimed.is_empty() || (paths.is_empty() && earlier.is_none()) {
                     inputs.insert(name.clone(), secret_if(is_secret, claimed.into()));
                 }
             }
-            (Value::Object(paths), Value::Array(tags), None) => {
-                let sent = tags.iter().filter(|tag| tags::key(tag).is_some_and(|key| paths.contains_key(key)));
+            (Value::Object(paths), Value::Array(list), None) => {
+                let key = item_key(resource, name);
+                let sent = list.iter().filter(|item| key.of(item).is_some_and(|key| paths.contains_key(key)));
                 let claimed = project_value(&sent.cloned().collect(), place).filter(|it| !items(Some(it)).is_empty());
-                inputs.extend(claimed.map(|tags| (name.clone(), secret_if(is_secret, tags))));
+                inputs.extend(claimed.map(|list| (name.clone(), secret_if(is_secret, list))));
             }
             (_, _, None) => inputs.extend(project_value(actual, place).map(|value| (name.clone(), value))),
             (_, _, Some(_)) => {}

@@ -9,6 +9,7 @@ use super::conflict::{Conflict, ConflictKind};
 use super::document::Patch;
 use super::merge::Draft;
 use super::prepare::carried::Carried;
+use super::prepare::untouched::Untouched;
 use super::verify::PatchError;
 use super::{Entries, Options, Preserved, Refusal, Resend, Retry, Update, build};
 use crate::change::plan::Plan;
@@ -37,7 +38,7 @@ pub(crate) struct Intent<'a> {
 }
 
 pub(crate) enum Decision {
-    /// The patch may be empty. `preserved` has its inputs, if ignored values make them differ from the engine's.
+    /// The patch may be empty. `preserved` has its inputs, if ignored values or kept items make them differ from the engine's.
     Send {
         patch: Box<Patch>,
         preserved: Option<Preserved>,
@@ -78,11 +79,15 @@ pub(crate) enum Stop {
 pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'_>>) -> Result<Decision, ConvertError> {
     let Intent { resource_type, schema, state, plan, old, new, ignore_changes, retry, .. } = intent;
 
-    // 1. Give the ignored paths their live values.
-    let live =
-        if ignore_changes.is_empty() { None } else { Some(convert::from_cfn(model, resource_type.properties())?) };
-    let write = live.as_ref().map(|live| Write { old, new, live });
+    // 1. Give the ignored paths their live values, and likewise the independent items that the program does not edit.
+    let untouched = Untouched::of(resource_type, old, new);
+    let needs_live = !ignore_changes.is_empty() || !untouched.is_empty();
+    let live = needs_live.then(|| convert::from_cfn(model, resource_type.properties())).transpose()?;
+    let write = live.as_ref().filter(|_| !ignore_changes.is_empty()).map(|live| Write { old, new, live });
     let preserved = write.and_then(|write| Preserved::of(resource_type, ignore_changes, state, write));
+    let kept = live.as_ref().map(|live| untouched.changed_in(state, live)).unwrap_or_default();
+    let audited = (kept.restate(old), kept.restate(new), intent.planned.map(|planned| kept.restate(planned)));
+    let preserved = Preserved::with_items(preserved, kept, [old, new]);
     let old = preserved.as_ref().map_or(old, |it| &it.old);
     let new = preserved.as_ref().map_or(new, |it| &it.new);
 
@@ -99,7 +104,7 @@ pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'
     if !blocking.is_empty() {
         return Ok(Decision::Stop(Stop::UnlistedEntries(blocking)));
     }
-    if let Some(live) = &live {
+    if let Some(Write { live, .. }) = write {
         let write = Write { old, new, live };
         let mut lists = state.observed(live).with_unreliable_keys(resource_type, write, ignore_changes.paths());
         lists.retain(|list| patch.overlaps(&format!("/{}", list.path)));
@@ -127,6 +132,7 @@ pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'
     };
 
     // 6. Check what the result does to secrets, and to the changes of others.
+    let intent = Intent { old: &audited.0, new: &audited.1, planned: audited.2.as_deref(), ..intent };
     Ok(match audit(intent, model, live, &patch)? {
         Ok(removals) => Decision::Send { patch, preserved, removals },
         Err(stop) => Decision::Stop(stop),

@@ -25,7 +25,8 @@
 //! type, mode or protocol changes.
 //!
 //! `unconfirmed` adds the program's values that the model lacks or masks, `unlisted` protects the entries that others
-//! have added to a list, `ignored` keeps live values under `ignoreChanges`, and `refused` makes the patch of a second attempt.
+//! have added to a list, `ignored` keeps live values under `ignoreChanges`, `untouched` keeps them in the tags and indexes
+//! that the program does not edit, and `refused` makes the patch of a second attempt.
 //!
 //! Create-only values are never changed. Read-only values are changed only if the program sets them, because schemas mark
 //! some writable properties read-only. Write-only values are resent with every change, except those

@@ -32,6 +32,11 @@ impl Evidence {
     pub(crate) fn was_unapplied(&self, path: &PropertyPath) -> bool {
         self.unapplied.iter().any(|unapplied| unapplied.contains(path))
     }
+
+    /// The same, or a value inside it.
+    pub(crate) fn has_unapplied_part(&self, path: &PropertyPath) -> bool {
+        self.was_unapplied(path) || self.unapplied.iter().any(|unapplied| path.contains(unapplied))
+    }
 }
 
 impl StoredState {
@@ -87,7 +92,9 @@ impl StoredState {
         let Some(inputs) = &self.inputs else { return drifted };
         immutable::keep(inputs, &mut drifted, self.resource_type);
         match self.pending.sent.as_ref().filter(|sent| **sent != Outline::default()) {
-            Some(sent) if self.creation() == Creation::Complete => sent.overlay(inputs.clone(), &drifted),
+            Some(sent) if self.creation() == Creation::Complete => {
+                sent.overlay(inputs.clone(), &drifted, self.resource_type.resource)
+            }
             _ => drifted,
         }
     }

@@ -144,6 +144,15 @@ impl StoredState {
         self
     }
 
+    /// Passes the mark of an unapplied list to the items at `indexes`, because the update did not write the others.
+    pub(crate) fn with_written_items(mut self, list: &PropertyPath, indexes: &[usize]) -> Self {
+        if let Some(at) = self.unapplied.iter().position(|mark| *mark == list.to_string()) {
+            self.unapplied.remove(at);
+            self.unapplied.extend(indexes.iter().map(|index| list.join(*index).to_string()));
+        }
+        self
+    }
+
     /// The first read of a resource that has no inputs.
     pub fn imported(self, live: Map, schema: Option<&Schema>) -> Self {
         let live = self.marked(live);
@@ -353,7 +362,7 @@ impl StoredState {
         state
     }
 
-    /// Records the engine's inputs after an update that sent live values at ignored paths.
+    /// Records the engine's inputs after an update that sent live values at ignored paths or in untouched items.
     pub(crate) fn with_inputs(mut self, inputs: &Map) -> Self {
         let live = self.outputs.clone();
         if let Some(sent) = &self.inputs {
@@ -380,7 +389,7 @@ impl StoredState {
         masks::fill(old, &mut after, object);
 
         let changed = write.changed();
-        let mut sent = Outline::of_edit(old, new, object);
+        let mut sent = Outline::of_edit(old, new, self.resource_type);
         if let (Some(earlier), Creation::Complete) = (&self.pending.sent, self.creation()) {
             sent = sent.union(earlier);
         }

@@ -16,6 +16,7 @@
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
+use super::untouched::Kept;
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::three_way::{ListVersions, Pairing};
 use crate::compare::pairing::{By, Fallback, Pairs};
@@ -30,7 +31,7 @@ use crate::state::secrets::secret_if;
 use crate::state::stored::{StoredState, Write};
 use crate::state::{masks, refresh};
 
-/// The inputs of an update, with live values at the ignored paths.
+/// The inputs of an update, with live values at the ignored paths and in the `kept` items.
 #[derive(Default)]
 pub(crate) struct Preserved {
     pub(crate) old: Map,
@@ -41,6 +42,7 @@ pub(crate) struct Preserved {
     pub(crate) blocking: Vec<String>,
     /// Those in which the stored read already differs from the inputs, which may only be AWS's form of them.
     doubtful: Vec<PropertyPath>,
+    pub(crate) kept: Kept,
 }
 
 pub(crate) struct PreservedPath {
@@ -114,6 +116,16 @@ impl Preserved {
             old.insert(name.clone(), value.clone());
         }
         Some(Self { old, new, ..found })
+    }
+
+    /// Adds the `kept` items to the result of [`Self::of`] for the engine's `old` and `new` inputs.
+    pub(crate) fn with_items(found: Option<Self>, kept: Kept, [old, new]: [&Map; 2]) -> Option<Self> {
+        if kept.is_empty() {
+            return found;
+        }
+        let sides = found.as_ref().map_or([old, new], |found| [&found.old, &found.new]);
+        let [old, new] = sides.map(|inputs| kept.restate(inputs).into_owned());
+        Some(Self { old, new, kept, ..found.unwrap_or_default() })
     }
 
     fn members(

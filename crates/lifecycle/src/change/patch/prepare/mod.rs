@@ -1,10 +1,11 @@
 //! The first stage: derives the inputs and the views of the model that the later stages merge.
 //!
-//! [`ignored`] and [`carried`] run once before that, in [`super::decide`], which needs their results after the merge too.
+//! [`ignored`], [`untouched`] and [`carried`] run once before that, in [`super::decide`], which needs their results after the merge too.
 
 pub(super) mod carried;
 pub(super) mod ignored;
 mod swapped;
+pub(super) mod untouched;
 mod visible;
 
 use std::borrow::Cow;

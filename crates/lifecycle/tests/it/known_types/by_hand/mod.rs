@@ -11,6 +11,7 @@ use crate::support::handler::without;
 
 mod copies;
 mod documents;
+mod independent_items;
 mod keyless;
 mod lookalikes;
 mod moved_values;

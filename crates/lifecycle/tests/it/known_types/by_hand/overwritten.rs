@@ -112,17 +112,18 @@ async fn the_plan_shows_the_removal_of_a_value_that_a_refresh_has_stored() {
 #[tokio::test]
 async fn a_value_in_the_place_of_a_secret_is_hidden() {
     let secret = |value: Json| json!({"$secret": value});
-    let tag = |key: &str, value: Json| json!({"key": key, "value": value});
+    let entry = |name: &str, value: Json| json!({"name": name, "value": value});
     let programs: [&dyn Fn(&str) -> Json; 3] = [
-        &|text| json!([tag("a", secret(json!("hunter22"))), tag("b", json!(text))]),
-        &|text| json!([secret(tag("a", json!("hunter22"))), tag("b", json!(text))]),
-        &|text| secret(json!([tag("a", json!("hunter22")), tag("b", json!(text))])),
+        &|text| json!([entry("a", secret(json!("hunter22"))), entry("b", json!(text))]),
+        &|text| json!([secret(entry("a", json!("hunter22"))), entry("b", json!(text))]),
+        &|text| secret(json!([entry("a", json!("hunter22")), entry("b", json!(text))])),
     ];
-    for tags in programs {
-        let live = json!({"Tags": [{"Key": "a", "Value": "hunter22"}, {"Key": "b", "Value": "one"}]});
-        let mut deployment = Deployment::new(History::Created, "sqs:Queue", &json!({"tags": tags("one")}), &live).await;
-        deployment.set("/Tags/0/Value", json!("rotated"));
-        let error = deployment.stopped(&json!({"tags": tags("two")})).await;
+    for variables in programs {
+        let program = |text| json!({"environmentVariables": variables(text)});
+        let live = json!({"EnvironmentVariables": [{"Name": "a", "Value": "hunter22"}, {"Name": "b", "Value": "one"}]});
+        let mut deployment = Deployment::new(History::Created, "amplify:App", &program("one"), &live).await;
+        deployment.set("/EnvironmentVariables/0/Value", json!("rotated"));
+        let error = deployment.stopped(&program("two")).await;
         assert_has(&error, "is [secret]");
         assert!(!error.contains("rotated") && !error.contains("hunter22"), "{error}");
     }
