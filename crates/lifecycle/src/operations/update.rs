@@ -14,6 +14,7 @@ use tokio::time::Instant;
 use value::{Map, Value};
 
 use super::advice::held_stack::{self, Unfinished};
+use super::advice::hidden::RefreshStep;
 use super::advice::refused_update::Attempt;
 use super::advice::replacement::Order;
 use super::converge::{Calls, UpdateOutcome};
@@ -423,7 +424,9 @@ impl<T: CloudControl> Updater<'_, T> {
                     sent = preserved;
                     Ok((*patch, advice::changed_lists::in_lookalikes(&removals.in_lookalikes)))
                 }
-                Decision::Stop(reason) => Err(self.stopped(&reason)),
+                Decision::Stop(reason) => {
+                    Err(self.stopped(&reason, &patch::reverted::by_refresh(intent, model, &reason)))
+                }
             }
         };
         let outcome = converge_or_omit(&self.cloud, resource, &calls, model, patch).await?;
@@ -454,14 +457,16 @@ impl<T: CloudControl> Updater<'_, T> {
         secrets
     }
 
-    fn stopped(&self, reason: &Stop) -> Failure {
+    /// `reverted` has the other changes that an update with a refresh would undo.
+    fn stopped(&self, reason: &Stop, reverted: &[String]) -> Failure {
         let (resource, urn) = (self.resource_type.resource, &self.request.urn);
+        let refresh = RefreshStep { urn, reverted };
         match reason {
-            Stop::UnlistedEntries(lists) => refused(advice::hidden::blocking(lists, urn)),
-            Stop::IgnoredValues(lists) => refused(advice::ignored::blocking(lists, urn)),
+            Stop::UnlistedEntries(lists) => refused(advice::hidden::blocking(lists, refresh)),
+            Stop::IgnoredValues(lists) => refused(advice::ignored::blocking(lists, refresh)),
             Stop::IgnoredKeys(lists) => refused(advice::ignored::unreliable_keys(lists)),
-            Stop::Conflict(it) => refused(advice::changed_lists::conflict(it, urn, &self.sides.ignore_changes)),
-            Stop::Overwrites(changes) => refused(advice::changed_lists::overwrites(changes, urn)),
+            Stop::Conflict(it) => refused(advice::changed_lists::conflict(it, refresh, &self.sides.ignore_changes)),
+            Stop::Overwrites(changes) => refused(advice::changed_lists::overwrites(changes, refresh)),
             Stop::GuessedSecrets(paths) => refused(advice::hidden::guessed_secrets(paths)),
             Stop::NoUpdateHandler => advice::no_update_handler(resource, urn, self.order()),
             Stop::Inapplicable(error) => patch_failure(resource, error),

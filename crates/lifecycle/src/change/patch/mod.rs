@@ -56,6 +56,7 @@ mod merge;
 mod prepare;
 mod prune;
 mod resend;
+pub(crate) mod reverted;
 mod unlisted;
 pub mod verify;
 

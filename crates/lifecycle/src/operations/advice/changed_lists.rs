@@ -1,8 +1,8 @@
 //! Messages about the changes that others have made in a list that an update sends.
 
-use value::Urn;
+use std::collections::BTreeSet;
 
-use super::hidden::refresh_step;
+use super::hidden::RefreshStep;
 use crate::change::patch::{Conflict, ConflictKind, LiveChange};
 use crate::diagnostics::manual::Topic;
 use crate::model::ignore_changes::IgnoreChanges;
@@ -12,16 +12,20 @@ const LOOKALIKES: &str =
     "Some items of the list differ only in values that AWS does not return, so it is unclear which item is which.";
 
 /// The error of an update that would undo changes in AWS.
-pub(in crate::operations) fn overwrites(changes: &[LiveChange], urn: &Urn) -> String {
+pub(in crate::operations) fn overwrites(changes: &[LiveChange], refresh: RefreshStep<'_>) -> String {
+    let paths = BTreeSet::from_iter(changes.iter().filter_map(|change| change.ignorable.as_deref()));
+    let ignore = match Vec::from_iter(paths).join("`, `") {
+        paths if paths.is_empty() => paths,
+        paths => format!("To leave a value to a service that moves it, list it in `ignoreChanges`: `{paths}`.\n  "),
+    };
     format!(
         "updating resource: nothing was changed, because the update would overwrite changes that were made outside the \
          program:\n{}\n  \
          The plan did not show this, because an update sends more than your edit, such as the whole list.\n  \
          next step: {ADOPT}\n  \
-         {}\n  \
-         caution: that command also reverts every other change to the resource.{}",
+         {ignore}{}{}",
         listing(changes),
-        refresh_step("Or let Pulumi overwrite them", urn),
+        refresh.after("Or let Pulumi overwrite them"),
         Topic::UNPLANNED_REMOVAL
     )
 }
@@ -46,7 +50,7 @@ fn listing(values: &[LiveChange]) -> String {
     Vec::from_iter(values.iter().map(describe)).join("\n")
 }
 
-fn describe(LiveChange { path, entry, value }: &LiveChange) -> String {
+fn describe(LiveChange { path, entry, value, .. }: &LiveChange) -> String {
     let entry = entry.as_ref().map(|key| format!(" ({key})")).unwrap_or_default();
     match value {
         Some(value) => format!("    {path}{entry} is {value} in AWS"),
@@ -55,7 +59,11 @@ fn describe(LiveChange { path, entry, value }: &LiveChange) -> String {
 }
 
 /// The error of an update that would have to guess what becomes of such a change.
-pub(in crate::operations) fn conflict(conflict: &Conflict, urn: &Urn, ignore_changes: &IgnoreChanges) -> String {
+pub(in crate::operations) fn conflict(
+    conflict: &Conflict,
+    refresh: RefreshStep<'_>,
+    ignore_changes: &IgnoreChanges,
+) -> String {
     let Conflict { kind, path } = conflict;
     let cause = match kind {
         ConflictKind::UnmatchedEntry => format!(
@@ -109,12 +117,9 @@ pub(in crate::operations) fn conflict(conflict: &Conflict, urn: &Urn, ignore_cha
         }
         // A refresh adds no property to the inputs, so it would not plan the removal.
         ConflictKind::ExcludedValue => ADOPT.to_owned(),
-        ConflictKind::UnmatchedEntry | ConflictKind::ChangedBesideSecret => format!(
-            "{ADOPT}\n  \
-             {}\n  \
-             caution: that command also reverts every other change to the resource.",
-            refresh_step("Or let Pulumi restore the program's values", urn)
-        ),
+        ConflictKind::UnmatchedEntry | ConflictKind::ChangedBesideSecret => {
+            format!("{ADOPT}\n  {}", refresh.after("Or let Pulumi restore the program's values"))
+        }
     };
     format!("updating resource: nothing was changed, because {cause}\n  next step: {step}")
 }

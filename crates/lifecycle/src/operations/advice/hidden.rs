@@ -78,19 +78,45 @@ pub(in crate::operations) fn guessed_secrets(paths: &[String]) -> String {
 }
 
 /// The error of an update that would remove entries which no plan has shown.
-pub(in crate::operations) fn blocking(lists: &[Entries], urn: &Urn) -> String {
+pub(in crate::operations) fn blocking<'a>(lists: &[Entries], refresh: impl Into<RefreshStep<'a>>) -> String {
     format!(
         "updating resource: nothing was changed, because the update would remove items that the plan did not show, \
          {}.\n  \
          They were added outside the program or by an interrupted run.\n  \
          next step: add each item to the program or delete it in AWS, then run `pulumi up` again.\n  \
-         {}\n  \
-         caution: that command also reverts every other change to the resource, such as a scaled capacity or another \
-         tool's tags.{}",
+         {}{}",
         lists.iter().map(describe).collect::<Vec<_>>().join(" and "),
-        refresh_step("Or let Pulumi remove them", urn),
+        refresh.into().after("Or let Pulumi remove them"),
         Topic::UNPLANNED_REMOVAL
     )
+}
+
+/// The step that refreshes a resource and deploys it.
+#[derive(Clone, Copy)]
+pub(in crate::operations) struct RefreshStep<'a> {
+    pub(in crate::operations) urn: &'a Urn,
+    /// The paths of the other changes that it would revert. With any, there is no command to paste.
+    pub(in crate::operations) reverted: &'a [String],
+}
+
+impl<'a> From<&'a Urn> for RefreshStep<'a> {
+    fn from(urn: &'a Urn) -> Self {
+        Self { urn, reverted: &[] }
+    }
+}
+
+impl RefreshStep<'_> {
+    pub(super) fn after(self, introduction: &str) -> String {
+        if !self.reverted.is_empty() {
+            return format!(
+                "{introduction} by adding `--refresh` and `--target`. That also reverts the changes in {}, so first \
+                 list the values that must stay in `ignoreChanges`.",
+                self.reverted.join(", ")
+            );
+        }
+        let step = refresh_step(introduction, self.urn);
+        format!("{step}\n  caution: that command also reverts every other change to the resource.")
+    }
 }
 
 /// Completes `introduction` with the way to refresh the resource and deploy it.

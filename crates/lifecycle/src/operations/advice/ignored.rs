@@ -1,9 +1,9 @@
 //! Messages about `ignoreChanges`: misspelled paths, and the ignored values in a list that an update sends.
 
 use metadata::view::Resource;
-use value::{PropertyPath, Segment, Urn};
+use value::{PropertyPath, Segment};
 
-use super::hidden::refresh_step;
+use super::hidden::RefreshStep;
 use crate::change::patch::Preserved;
 use crate::change::plan::Plan;
 use crate::model::ignore_changes::IgnoreChanges;
@@ -62,13 +62,13 @@ pub(in crate::operations) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec
 }
 
 /// The error of an update that might reset an ignored value.
-pub(in crate::operations) fn blocking(lists: &[String], urn: &Urn) -> String {
+pub(in crate::operations) fn blocking<'a>(lists: &[String], refresh: impl Into<RefreshStep<'a>>) -> String {
     format!(
         "updating resource: nothing was changed, because the update could overwrite an ignored value in {}.\n  \
          A value under `ignoreChanges` has changed in AWS, and its list item matches none in the program.\n  \
          next step: {}",
         lists.join(", "),
-        refresh_step("deploy with the values that AWS has now", urn)
+        refresh.into().after("deploy with the values that AWS has now")
     )
 }
 

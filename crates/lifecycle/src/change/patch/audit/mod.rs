@@ -89,6 +89,7 @@ pub(super) struct Loss {
     live: Option<Value>,
     /// The path, place and value of the innermost list entry on the path.
     entry: Option<(PropertyPath, Place, Value)>,
+    is_in_document: bool,
 }
 
 impl Loss {
@@ -206,7 +207,7 @@ impl<'a> Audit<'a> {
             // A scalar that only the new read has is more likely a default than a choice.
             let is_scalar = live.is_some_and(|live| matches!(place.shape(live.unsecret()), Shape::Leaf));
             if !values::are_same(stored, live, place) && (stored.is_some() || !is_scalar) {
-                self.losses.push(Loss { path, place, live: live.cloned(), entry: None });
+                self.losses.push(Loss { path, place, live: live.cloned(), entry: None, is_in_document: false });
             } else if is_foreign && self.has_origins {
                 self.foreign.push(path);
             }
@@ -397,7 +398,8 @@ impl<'a> Site<'a> {
 
     fn loss(&self, place: Place) -> Loss {
         let entry = self.entry.as_ref().map(|entry| (entry.path.clone(), entry.place, entry.value.clone()));
-        Loss { path: self.path.clone(), place, live: self.versions.live.cloned(), entry }
+        let (live, is_in_document) = (self.versions.live.cloned(), self.is_in_document);
+        Loss { path: self.path.clone(), place, live, entry, is_in_document }
     }
 
     fn disputed_entry(&self, index: usize) -> Option<Vec<Option<&'a Value>>> {

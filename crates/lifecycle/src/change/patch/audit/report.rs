@@ -23,6 +23,8 @@ pub(crate) struct LiveChange {
     pub(crate) entry: Option<String>,
     /// `None` if someone had removed the value.
     pub(crate) value: Option<String>,
+    /// The path for `ignoreChanges`, if this is a single value of an entry, such as one that a service moves.
+    pub(crate) ignorable: Option<String>,
 }
 
 pub(in crate::change::patch) struct Reporter<'a> {
@@ -42,6 +44,17 @@ struct Peers<'a> {
 /// By path, with every index set to 0. A search for each value of a long list would take quadratic time.
 type PeersCache<'a> = HashMap<PropertyPath, Peers<'a>>;
 
+fn ignorable(Loss { path, place, live, is_in_document, .. }: &Loss) -> Option<String> {
+    let is_scalar = matches!(place.shape(live.as_ref()?.unsecret()), Shape::Leaf);
+    let is_property = matches!(path.segments(), [.., Segment::Key(_)]);
+    let steps = path.segments().iter().map(|step| match step {
+        Segment::Index(_) => "*".into(),
+        Segment::Key(_) => step.clone(),
+    });
+    (is_scalar && is_property && !is_in_document)
+        .then(|| steps.collect::<PropertyPath>().to_string().replace("[\"*\"]", "[*]"))
+}
+
 impl<'a> Reporter<'a> {
     pub(in crate::change::patch) fn changes(&self, losses: &[Loss]) -> Vec<LiveChange> {
         if losses.is_empty() {
@@ -58,7 +71,9 @@ impl<'a> Reporter<'a> {
                 .and_then(|(path, place, entry)| self.key(entry, *place, self.cached_peers(path, &mut cache)));
             let peers = self.cached_peers(&loss.path, &mut cache);
             let printable = loss.path.segments().iter().take(peers.printable.segments().len());
+            let is_printable = printable.len() == loss.path.segments().len();
             LiveChange {
+                ignorable: ignorable(loss).filter(|_| is_printable),
                 path: printable.cloned().collect::<PropertyPath>().to_string(),
                 entry: key.map(|key| secrets.hide(key)),
                 value: loss.live.as_ref().map(|live| secrets.hide(self.value(live, loss, peers))),

@@ -128,3 +128,41 @@ async fn a_value_in_the_place_of_a_secret_is_hidden() {
         assert!(!error.contains("rotated") && !error.contains("hunter22"), "{error}");
     }
 }
+
+#[tokio::test]
+async fn a_stop_names_the_path_to_ignore_and_that_keeps_the_value() {
+    let (old, new) = (json!([rule("logs", 30)]), json!([rule("logs", 30), rule("tmp", 1)]));
+    let path = "lifecycleConfiguration.rules[*].expirationInDays";
+    let mut scene = RULES.deploy(History::Created, old.clone()).await;
+    scene.by_hand(json!([rule("logs", 3650)]));
+    assert_has(&scene.edit(new.clone()).await.unwrap_err(), &format!("list it in `ignoreChanges`: `{path}`."));
+    scene.deployment.ignore_changes = vec![path.to_owned()];
+    assert_eq!(scene.edit(new.clone()).await, Ok(json!([rule("logs", 3650), rule("tmp", 1)])));
+
+    // No path keeps an item removed.
+    let mut scene = RULES.deploy(History::Created, new).await;
+    scene.by_hand(old);
+    let error = scene.edit(json!([rule("logs", 60), rule("tmp", 1)])).await.unwrap_err();
+    assert!(error.contains("was removed") && !error.contains("ignoreChanges"), "{error}");
+}
+
+#[tokio::test]
+async fn a_stop_prints_no_command_that_would_scale_the_service_back() {
+    let provider = |name: &str, weight: u32| json!({"capacityProvider": name, "weight": weight});
+    let program = |strategy: Json| json!({"desiredCount": 2, "capacityProviderStrategy": strategy});
+    let new = program(json!([provider("FARGATE", 1), provider("FARGATE_SPOT", 9)]));
+    let added = json!([{"CapacityProvider": "FARGATE", "Weight": 1}, {"CapacityProvider": "theirs", "Weight": 1}]);
+    for change in [json!([{"CapacityProvider": "FARGATE", "Weight": 3}]), added] {
+        let mut service = Deployment::deployed(STRATEGY.token, &program(json!([provider("FARGATE", 1)]))).await;
+        service.set(STRATEGY.pointer, change);
+        assert_has(&service.stopped(&new).await, "pulumi up --refresh --target");
+
+        service.set("/DesiredCount", json!(9));
+        let error = service.stopped(&new).await;
+        assert_has(&error, "also reverts the changes in desiredCount, so first list the values that must stay in");
+        assert!(!error.contains("pulumi up --refresh"), "{error}");
+
+        service.ignore_changes = vec!["desiredCount".to_owned()];
+        assert_has(&service.stopped(&new).await, "pulumi up --refresh --target");
+    }
+}
