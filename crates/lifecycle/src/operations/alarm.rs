@@ -62,7 +62,11 @@ impl Lifecycle<'_> {
             DiffKind::Program if result.replaces.is_empty() => {
                 let changes = self.unaccepted(&request.id, &state, &request.news, state.outputs(), &ignored);
                 result.record_only |= !changes.is_empty();
-                result.warnings.extend(advice::drift::unaccepted(&changes, &request.urn));
+                result.warnings.extend(advice::drift::unaccepted(
+                    &changes,
+                    &request.urn,
+                    [&request.news, &request.olds],
+                ));
             }
             DiffKind::Program | DiffKind::Probe => {}
         }

@@ -313,7 +313,7 @@ impl<T: CloudControl> Updater<'_, T> {
         // Diff has warned of a note, and a new entry has a warning of its own.
         if !changes.values.is_empty()
             && !self.lifecycle.has_drift_note(&request.olds)
-            && let Some(warning) = advice::drift::unaccepted(&changes, &request.urn)
+            && let Some(warning) = advice::drift::unaccepted(&changes, &request.urn, [news, &request.olds])
         {
             self.cloud.warn(self.calls.update.urn, &warning).await;
         }

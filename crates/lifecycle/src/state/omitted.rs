@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 use metadata::view::Type;
 use value::{Map, PropertyPath, Value};
 
+use super::import::project_value;
 use super::secrets::secret_if;
 use super::shared_lists::Reads;
 use crate::compare::is_equivalent;
@@ -45,6 +46,12 @@ impl Change {
     /// Whether two reads of the value mean the same.
     pub(crate) fn is_same(&self, one: &Value, other: &Value) -> bool {
         is_equivalent(one, other, self.place)
+    }
+
+    /// The old value as an input, with its secret marks.
+    pub(crate) fn former(&self) -> Option<Value> {
+        let old = self.old.as_ref()?;
+        Some(secret_if(old.contains_secret(), project_value(old.unsecret(), self.place)?))
     }
 
     /// Puts the old value back into a read.

@@ -225,3 +225,86 @@ fn own_rule_is_accepted_although_its_read_has_more_than_the_groups_entry() {
     stack.run().refresh().register(&group).register(&rule).finish().changes_nothing();
     stack.drift_job().reports_drift(&[]);
 }
+
+#[test]
+fn program_takes_over_a_changed_policy_or_list_in_a_run_with_refresh() {
+    let (theirs, ours) = (policy(&[json!("*")]), policy(&[json!({"AWS": "123456789012"})]));
+    let layers = |name: &str| json!({"Layers": [format!("arn:aws:lambda:us-east-1:123456789012:layer:{name}:1")]});
+    for (program, (input, name), [former, change, wanted]) in [
+        (repository(), ("repositoryPolicyText", "RepositoryPolicyText"), [json!({}), theirs, ours]),
+        (super::driver::function("worker"), ("layers", "Layers"), ["former", "theirs", "ours"].map(layers)),
+    ] {
+        let mut stack = changed(&program, former, change);
+        up_with_refresh(&mut stack, &program.with(input, wanted[name].clone())).succeeds();
+        assert_eq!(stack.cloud.model(&stack.first_id())[name], wanted[name]);
+        stack.drift_job().reports_drift(&[]);
+    }
+}
+
+#[test]
+fn dependents_get_the_live_value_of_an_ignored_property() {
+    let program = mapping().ignoring("enabled");
+    let mut stack = changed(&program, json!({"Enabled": true}), json!({"Enabled": false}));
+    for program in [program.clone(), program.with("batchSize", json!(5))] {
+        up_with_refresh(&mut stack, &program).succeeds();
+        assert_eq!(stack.current().outputs["enabled"], false.into());
+    }
+}
+
+#[test]
+fn preview_with_refresh_expects_a_change() {
+    disabled().preview_with(|run| run.refresh().register(&mapping())).succeeds().plans(&["update"]).writes(&[]);
+}
+
+#[test]
+fn warning_gives_the_former_values_as_inputs_that_restore_them() {
+    let mut stack = disabled();
+    up_with_refresh(&mut stack, &mapping()).warns(&["add these inputs to the program:\n    enabled: true"]);
+    up_with_refresh(&mut stack, &mapping().with("enabled", json!(true))).succeeds().never_mentions("former values");
+    assert_eq!(stack.cloud.model(&stack.first_id())["Enabled"], true);
+
+    let block = |it: bool| json!({"PublicAccessBlockConfiguration": {"BlockPublicAcls": it, "BlockPublicPolicy": it}});
+    let bucket = resource("s3:Bucket", json!({"bucketName": "files"}));
+    up_with_refresh(&mut changed(&bucket, block(true), block(false)), &bucket)
+        .warns(&["\n    publicAccessBlockConfiguration: { blockPublicAcls: true, blockPublicPolicy: true }"]);
+
+    let former = policy(&[json!({"Service": "codebuild.amazonaws.com"})]);
+    up_with_refresh(&mut changed(&repository(), former, policy(&[json!("*")])), &repository())
+        .warns(&["\n    repositoryPolicyText: {", r#""Principal":{"Service":"codebuild.amazonaws.com"}"#]);
+
+    let worker = super::driver::function("worker");
+    up_with_refresh(&mut changed(&worker, json!({}), json!({"ReservedConcurrentExecutions": 0})), &worker)
+        .warns(&["These had no value, so remove them in AWS: reservedConcurrentExecutions."])
+        .never_mentions("former values");
+}
+
+#[test]
+fn warning_hides_a_former_value_that_is_secret() {
+    let former = policy(&[json!({"Service": "canary.amazonaws.com"})]);
+    let mut stack = changed(&repository(), former, policy(&[json!("*")]));
+    let stored = stack.current().outputs.get_mut("repositoryPolicyText").unwrap();
+    *stored = value::Value::secret(stored.clone());
+    up_with_refresh(&mut stack, &repository()).warns(&["repositoryPolicyText: [secret]"]).never_mentions("canary");
+}
+
+#[test]
+fn job_that_fails_on_the_stacks_own_item_names_the_command_that_accepts_it() {
+    let document = json!({"Statement": []});
+    let worker = role("worker").with("policies", json!([{"policyName": "inline", "policyDocument": document}]));
+    let separate = json!({"policyName": "logs", "roleName": "worker", "policyDocument": document});
+    let separate = resource("iam:RolePolicy", separate).named("logs");
+    let mut stack = Stack::new();
+    stack.run().register(&worker).register(&separate).finish().succeeds();
+    let policies = ["inline", "logs"].map(|name| json!({"PolicyName": name, "PolicyDocument": document}));
+    stack.cloud.change("worker", json!({"Policies": policies}));
+
+    // An update of the role does not silence that report.
+    let edited = worker.clone().with("description", json!("a"));
+    for program in [&worker, &edited] {
+        stack.run().register(program).register(&separate).finish().succeeds();
+        let step = "`pulumi up --refresh` accepts those of this stack's own resources";
+        stack.drift_job().reports_drift(&["worker"]).warns(&["in policies: logs", step]);
+    }
+    stack.run().refresh().register(&edited).register(&separate).finish().changes_nothing();
+    stack.drift_job().reports_drift(&[]);
+}
