@@ -26,6 +26,8 @@ import rule_warnings, wire
 from wire import P, UNKNOWN
 
 STAND_INS = {"boolean": True, "integer": 1, "number": 1, "array": [], "object": {}}
+# CloudFormation can manage a schedule in a group, and the checks should still reach its create.
+CONFIG = {"ignoreRules": '["unreadable-resource"]'}
 EXPECTED = Path(__file__).resolve().parents[2] / "provider/compat/desired-states.tsv"
 
 
@@ -216,7 +218,7 @@ def main() -> int:
     expected = [line.split("\t") for line in EXPECTED.read_text().splitlines() if not line.startswith("#")]
     cloud, engine = wire.Cloud(), wire.Engine()
     session, results, reached, failed = (
-        wire.Session(args.provider, cloud, engine, start_timeout=120),
+        wire.Session(args.provider, cloud, engine, CONFIG, start_timeout=120),
         {},
         collections.Counter(),
         collections.Counter(),
@@ -235,7 +237,7 @@ def main() -> int:
                 found[[k for k in found if k != "generated"][-1]] = [f"error {error}"]
                 if not session.alive():
                     session.close()
-                    session = wire.Session(args.provider, cloud, engine, start_timeout=120)
+                    session = wire.Session(args.provider, cloud, engine, CONFIG, start_timeout=120)
             without_expected(case["id"], found, expected)
             for check, faults in found.items():
                 if check != "generated":

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle::inputs::validate::rules::UNREADABLE_RULE;
 use value::{Map, Urn};
 
 use super::{ConfigError, parse};
@@ -50,7 +51,10 @@ impl IgnoredRules {
             let names = names();
             // A build from another source of schemas has no rules.
             if names.is_empty()
-                || names.iter().chain([&COMPOSITE_ID_RULE]).any(|name| name.eq_ignore_ascii_case(&entry.rule))
+                || names
+                    .iter()
+                    .chain([&COMPOSITE_ID_RULE, &UNREADABLE_RULE])
+                    .any(|name| name.eq_ignore_ascii_case(&entry.rule))
             {
                 return None;
             }

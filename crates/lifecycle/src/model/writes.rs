@@ -30,11 +30,14 @@ pub(crate) struct UnseenInput {
 }
 
 impl UnseenInput {
+    fn value<'a>(&self, inputs: &'a Map) -> Option<&'a Value> {
+        // An extension resource has CloudFormation's names.
+        inputs.iter().find(|(name, _)| name.eq_ignore_ascii_case(self.property)).map(|(_, value)| value.unsecret())
+    }
+
     /// Whether the inputs have a known value that the handler does not assume anyway.
     fn is_set(&self, inputs: &Map) -> bool {
-        // An extension resource has CloudFormation's names.
-        let input = inputs.iter().find(|(name, _)| name.eq_ignore_ascii_case(self.property));
-        let text = match input.map(|(_, value)| value.unsecret()) {
+        let text = match self.value(inputs) {
             Some(Value::String(text)) => text.clone(),
             Some(Value::Bool(boolean)) => boolean.to_string(),
             Some(Value::Number(number)) => number.to_string(),
@@ -69,6 +72,13 @@ pub(crate) fn delete_effect(cfn_type: &str) -> Option<&'static str> {
 /// The inputs that keep every read from finding the resource.
 pub(crate) fn unreadable(cfn_type: &str, inputs: &Map) -> Vec<UnseenInput> {
     set_in(&UNREADABLE, cfn_type, inputs)
+}
+
+/// The unknown inputs that may do so, each with the only value that would not.
+pub(crate) fn possibly_unreadable(cfn_type: &str, inputs: &Map) -> Vec<(UnseenInput, &'static str)> {
+    let is_unknown =
+        |row: &&UnseenInput| row.cfn_type == cfn_type && row.value(inputs).is_some_and(Value::contains_unknown);
+    UNREADABLE.iter().filter(is_unknown).filter_map(|row| Some((*row, row.assumed?))).collect()
 }
 
 fn set_in(table: &[UnseenInput], cfn_type: &str, inputs: &Map) -> Vec<UnseenInput> {

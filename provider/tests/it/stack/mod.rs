@@ -28,6 +28,7 @@ mod shared_items;
 mod spellings;
 mod take_back_table;
 mod unmarked_secrets;
+mod unreadable;
 mod wanted_again;
 
 use driver::{Stack, table};

@@ -1,6 +1,6 @@
 //! Drives the provider against the emulator's handler rules, which reject and ignore writes as AWS does.
 
-use protocol::pulumirpc::CreateRequest;
+use protocol::pulumirpc::CheckRequest;
 use serde_json::{Value as Json, json};
 use tests::harness::binaries::{built, repository};
 use tests::harness::cloud::Cloud;
@@ -241,7 +241,7 @@ async fn a_success_without_effect_is_reported_and_stays_in_the_plan() {
 }
 
 #[tokio::test]
-async fn a_schedule_in_another_group_is_reported_in_the_preview() {
+async fn a_schedule_in_another_group_fails_its_check() {
     let mut account = Account::start().await;
     let mut program = json!({
         "name": "nightly",
@@ -254,14 +254,13 @@ async fn a_schedule_in_another_group_is_reported_in_the_preview() {
     schedule.lifecycle.delete(&schedule.recorded).await.unwrap();
     assert_eq!(account.warnings(), "");
     program["groupName"] = "batch".into();
-    let preview = CreateRequest {
+    let check = CheckRequest {
         urn: "urn:pulumi:dev::shop::aws-native:scheduler:Schedule::thing".to_owned(),
-        properties: Some(structure(&program)),
-        preview: true,
+        news: Some(structure(&program)),
         ..Default::default()
     };
-    account.provider.client().create(preview).await.unwrap();
-    account.assert_warned("groupName");
+    let failures = account.provider.client().check(check).await.unwrap().into_inner().failures;
+    assert_eq!(Vec::from_iter(failures.iter().map(|it| it.property.as_str())), ["groupName"]);
 }
 
 #[tokio::test]

@@ -20,8 +20,10 @@ use crate::operations::sides::Sides;
 
 /// The warnings for inputs that a create or an update introduces.
 pub(in crate::operations) fn warnings(resource: Resource, olds: Option<&Map>, news: &Map) -> Vec<String> {
+    // Check has stopped a new resource that would be unreadable, unless the stack ignores that rule.
+    let Some(olds) = olds else { return of_delete(resource, news) };
     let mut warnings = messages(resource, news);
-    if let Some(olds) = olds.filter(|_| !warnings.is_empty()) {
+    if !warnings.is_empty() {
         let old_warnings = messages(resource, olds);
         warnings.retain(|warning| !old_warnings.contains(warning));
     }

@@ -176,10 +176,11 @@ async fn an_input_for_the_delete_handler_is_reported_when_it_is_set() {
 }
 
 #[tokio::test]
-async fn an_input_that_hides_the_resource_is_reported_before_the_create() {
+async fn an_input_that_hides_the_resource_is_reported_before_the_update() {
     for (group, is_reported) in [("batch", true), ("default", false)] {
-        let (program, live) = (json!({ "groupName": group }), json!({ "GroupName": group }));
-        let warnings = Deployment::created("scheduler:Schedule", &program, &live).await.warnings();
+        let mut schedule = Deployment::created("scheduler:Schedule", &json!({}), &json!({})).await;
+        schedule.update(&json!({ "groupName": group })).await.unwrap();
+        let warnings = schedule.warnings();
         assert_eq!(warnings.starts_with("with this groupName"), is_reported, "{warnings}");
     }
 }

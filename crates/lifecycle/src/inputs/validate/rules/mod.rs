@@ -1,5 +1,6 @@
 //! Checks inputs against cfn-lint's rules on single resources: policy documents, state machines, relations between
 //! properties and the dates of Lambda runtimes. The generator supplies the rules; no service is named here.
+//! `unreadable` adds one rule of our own.
 //!
 //! The first Check of a type searches the embedded text for its rules, and a rule is parsed when it first applies.
 //! Rules are evaluated on the checked inputs. A message is derived from the failed keyword and the conditions above it.
@@ -31,7 +32,10 @@ use walker::{Context, Position, Walker};
 
 pub(super) mod conditions;
 mod scalars;
+mod unreadable;
 mod walker;
+
+pub use unreadable::UNREADABLE_RULE;
 
 #[cfg(test)]
 mod tests;
@@ -119,6 +123,7 @@ impl RuleSet {
 
     /// Adds the new findings in the checked inputs to the warnings or the failures.
     pub fn check(&self, subject: Subject<'_>, checked: &mut CheckResult) {
+        unreadable::check(subject, checked);
         let all = self.of_type(subject.cfn_type);
         if all.is_empty() {
             return;
