@@ -53,8 +53,12 @@ fn creates() {
     let lost = || service_error("RequestTokenNotFoundException", "m");
     let reported = |existing: &str| CloudError { existing: Some(existing.into()), ..lost() };
     let named = || json!({ "name": "a", "n": 7 });
-    let taken = "choose another name.\n  \
-         caution: do not change the name if a resource of this stack already has it and must keep its data.";
+    let taken = "find out who has the name.\n  \
+         If you renamed this resource, add its old name to `aliases`. For `--replace`, see E146. \
+         Either way, a new name in AWS deletes the resource and its data.\n  \
+         If it is another resource, even in this program, choose another name.\n  \
+         If it is yours and no stack manages it, import it:\n    \
+         pulumi import --stack dev aws-native:test:Thing thing <Name|N>";
     for (error, inputs, expected) in [
         (service_error("AlreadyExists", "m"), named(), taken.to_owned()),
         (service_error("AlreadyExistsException", "m"), named(), taken.to_owned()),

@@ -3,8 +3,9 @@
 use serde_json::json;
 
 use super::driver::{
-    ACCOUNT, Fault, Journal, Resource, Stack, bucket, database, function, log_group, resource, role, table,
+    ACCOUNT, Fault, Journal, Resource, Stack, alarm, bucket, database, function, log_group, resource, role, table,
 };
+use super::unreadable::schedule;
 
 const TAKEN_BACK: &str = "is taken back with its data";
 const UNPROVEN: &str = "because the provider cannot verify that it is the same resource";
@@ -139,6 +140,26 @@ fn unproven_original_without_data_is_not_taken_back() {
     stack.current().outputs.remove("roleId").unwrap();
     stack.up_until_deletions(&role("second")).succeeds();
     assert_collides(&mut stack, &role("first"));
+}
+
+#[test]
+fn plain_revert_of_an_unprovable_original_advises_the_refresh_that_takes_it_back() {
+    let types: [fn(&str) -> Resource; 5] = [
+        alarm,
+        |name| resource("ecs:Cluster", json!({"clusterName": name})),
+        |name| resource("ecs:Service", json!({"serviceName": name, "cluster": "shop"})),
+        |name| resource("cloudwatch:Alarm", json!({"alarmName": name})),
+        schedule,
+    ];
+    for named in types {
+        let mut stack = failed_rename(named);
+        let original = stack.first_id();
+        stack.up(&named("first")).fails_with(&[
+            "next step: if an earlier run failed after replacing this resource, run:\n    pulumi up --refresh --stack dev\n",
+        ]);
+        stack.run().refresh().register(&named("first")).finish().succeeds();
+        assert_eq!(stack.cloud.resources(), [original]);
+    }
 }
 
 #[test]

@@ -26,7 +26,7 @@ async fn name_collision_records_no_state() {
     assert_eq!(server.count("getresource"), 0);
     let text = status.message();
     assert!(text.contains("\"AlreadyExists\": orders is taken") && text.contains("identifier: orders"), "{text}");
-    assert!(text.contains("next step: choose another name") && !text.contains("import"), "{text}");
+    assert!(text.contains("next step: find out who has the name") && !text.contains("'orders'"), "{text}");
 }
 
 #[tokio::test]

@@ -1,7 +1,7 @@
 //! Advice for a create whose name is taken.
 //!
-//! AWS reports the same error for any owner of the name. An import names only a resource that a read has found or that the
-//! state lists, and the manual has the cases that only the user can tell apart.
+//! AWS reports the same error for any owner of the name. An import has an id only if a read has found it or the
+//! state lists it, and the manual has the cases that only the user can tell apart.
 
 use metadata::view::Resource;
 use value::Urn;
@@ -120,16 +120,9 @@ pub(super) fn advice(resource: Resource, urn: &Urn, error: &CloudError, facts: &
              caution: either way, the resource that this one replaces is deleted with any data that it holds.",
             import(Some(resource), id, current)
         ),
-        (Existence::Found(id), None, None) => format!(
-            "find out who has \"{id}\".\n  \
-             If you renamed this resource, add its old name to `aliases`. For `--replace`, see E146. \
-             Either way, a new name in AWS deletes the resource and its data.\n  \
-             If it is another resource, even in this program, choose another name.\n  \
-             If it is yours and no stack manages it, import it:\n    \
-             {}",
-            import_command(resource, urn, Some(id), facts)
-        ),
-        (Existence::Unknown, None, _) if has_name(resource) => ANOTHER_NAME.to_owned(),
+        (Existence::Found(id), None, None) => find_holder(resource, urn, Some(id), facts),
+        (Existence::Unknown, None, None) if has_name(resource) => find_holder(resource, urn, None, facts),
+        (Existence::Unknown, None, Some(_)) if has_name(resource) => ANOTHER_NAME.to_owned(),
         (Existence::Unknown, None, Some(_)) => format!(
             "revert the change. Or, if the existing resource is yours and no stack manages it, {}.\n  \
              caution: an import deletes the resource that this one replaces, with any data that it holds.",
@@ -139,11 +132,26 @@ pub(super) fn advice(resource: Resource, urn: &Urn, error: &CloudError, facts: &
             "import the existing resource if it is yours and no stack manages it:\n    \
              {}\n  \
              Otherwise remove this one from the program.\n  \
-             caution: if this stack has it, as after a rename or with `--replace`, removing it deletes it.",
+             caution: if this stack has it, as after a rename or with `--replace`, removing it deletes it. \
+             After a rename, add its old name to `aliases`.",
             import_command(resource, urn, None, facts)
         ),
     };
     Some(Topic::NAME_TAKEN.step(step))
+}
+
+/// The step for a new resource, whose name may be its own from before a rename.
+fn find_holder(resource: Resource, urn: &Urn, id: Option<&str>, facts: &Facts) -> String {
+    format!(
+        "find out who has {}.\n  \
+         If you renamed this resource, add its old name to `aliases`. For `--replace`, see E146. \
+         Either way, a new name in AWS deletes the resource and its data.\n  \
+         If it is another resource, even in this program, choose another name.\n  \
+         If it is yours and no stack manages it, import it:\n    \
+         {}",
+        id.map_or_else(|| "the name".to_owned(), |id| format!("\"{id}\"")),
+        import_command(resource, urn, id, facts)
+    )
 }
 
 /// Whether a program can choose another name. A Security Hub standard, for example, has none.

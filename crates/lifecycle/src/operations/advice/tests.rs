@@ -181,7 +181,11 @@ fn import_is_advised_only_for_a_resource_that_is_known_to_exist() {
             let message = create(bucket, &urn, &Map::new(), &error, &facts);
             let expected = matches!(facts.existence, Existence::Found(_)) && is_about_the_resource(class);
             let needs_proof = message.contains("If the request succeeded, import");
-            assert_eq!(message.contains("import") && !needs_proof, expected, "{code}: {message}");
+            // Without a read, the user must find the resource and fill in its id.
+            let needs_id = class == ErrorClass::AlreadyExists
+                && facts.existence == Existence::Unknown
+                && message.contains("thing <BucketName>");
+            assert_eq!(message.contains("import") && !needs_proof && !needs_id, expected, "{code}: {message}");
         }
     }
 }
@@ -197,11 +201,20 @@ fn type_without_a_name_is_not_advised_another_name() {
     for token in ["aws-native:securityhub:Standard", "aws-native:ec2:VpcGatewayAttachment"] {
         let (new, replacement) = (advice(token, None), advice(token, Some("old")));
         let import = format!("\n    pulumi import --stack dev {token} thing <");
-        let steps = [import.as_str(), "remove this one", "deletes it"];
+        let steps = [import.as_str(), "remove this one", "deletes it", "`aliases`"];
         assert!(steps.iter().all(|step| new.contains(step)) && !new.contains("another name"), "{new}");
         assert!(replacement.contains("next step: revert the change"), "{replacement}");
     }
-    assert!(advice("aws-native:logs:LogGroup", None).contains("next step: choose another name"));
+    assert!(advice("aws-native:logs:LogGroup", Some("old")).contains("next step: choose another name"));
+}
+
+#[test]
+fn collision_of_a_type_without_a_lookup_names_the_alias_before_another_name() {
+    let bucket = generated::resource("aws-native:s3vectors:VectorBucket").unwrap();
+    let text = create(bucket, &urn(bucket), &Map::new(), &error("AlreadyExists", "m"), &Facts::default());
+    let steps = ["next step: find out who has the name", "`aliases`", "choose another name", "thing <VectorBucketArn>"];
+    let positions = steps.map(|step| text.find(step));
+    assert!(positions[0].is_some() && positions.is_sorted(), "{text}");
 }
 
 #[test]
