@@ -12,7 +12,7 @@ const MIN_FRAGMENT_LENGTH: usize = 8;
 /// Longer secrets are matched only verbatim and JSON-escaped.
 const MAX_ENCODED_LENGTH: usize = 16 * 1024;
 
-/// Returns the distinct encodings of `text`, starting with `text` itself.
+/// Returns `text` and its other encodings. Those can repeat, which the matcher ignores.
 ///
 /// | encoding | found in |
 /// |---|---|
@@ -38,11 +38,7 @@ pub(crate) fn encodings(text: &str) -> Vec<String> {
                 candidates.push(piece);
             }
         }
-        for encoding in candidates {
-            if encoding.len() >= MIN_LENGTH && !found.contains(&encoding) {
-                found.push(encoding);
-            }
-        }
+        found.extend(candidates.into_iter().filter(|encoding| encoding.len() >= MIN_LENGTH && encoding != text));
     }
     found
 }

@@ -253,6 +253,15 @@ mod tests {
     }
 
     #[test]
+    fn each_of_many_lines_is_redacted_alone() {
+        let lines = Vec::from_iter((0..1000).map(|n| format!("10.0.{}.{}/32", n / 250, n % 250)));
+        let secrets = Secrets::of([&map(&[("a", secret(&lines.join("\n")))])]);
+        for line in lines {
+            assert_eq!(secrets.hide(format!("invalid block '{line}'")), "invalid block '[secret]'");
+        }
+    }
+
+    #[test]
     fn secret_document_may_start_with_whitespace() {
         let inputs = map(&[("a", secret("\n  {\"password\": \"inner-canary\"}"))]);
         assert_eq!(Secrets::of([&inputs]).hide("bad inner-canary".to_owned()), "bad [secret]");
