@@ -68,7 +68,7 @@ impl Known<'_> {
             owners: &[self.resource.cfn_type()],
             is_public: &|text| id.iter().any(|part| part == text) || written.contains(text),
         };
-        detector.mark_some(live, object, &|name| changed.iter().any(|it| it == name), &|text| clear.contains(text));
+        detector.mark_read(live, object, &|name| changed.iter().any(|it| it == name), &|text| clear.contains(text));
     }
 
     fn is_guarded(self, name: &str) -> bool {

@@ -17,6 +17,10 @@ fn with_variables(variables: Json) -> Resource {
     function("worker").with("environment", json!({"variables": variables}))
 }
 
+fn parameter(name: &str, value: Json) -> Resource {
+    resource("ssm:Parameter", json!({"name": name, "type": "String", "value": value}))
+}
+
 fn set_variables(stack: &Stack, variables: Json) {
     stack.cloud.change("worker", json!({"Environment": {"Variables": variables}}));
 }
@@ -64,11 +68,89 @@ fn credential_that_someone_adds_is_secret_and_other_values_are_not() {
 
 #[test]
 fn text_that_someone_replaces_with_a_credential_is_secret_after_an_update() {
-    let parameter = resource("ssm:Parameter", json!({"name": "db", "type": "String", "value": "none"}));
+    let parameter = parameter("db-password", json!("none"));
     let mut stack = Stack::deployed(&parameter);
-    stack.cloud.change("db", json!({"Value": CANARY}));
+    stack.cloud.change("db-password", json!({"Value": CANARY}));
     stack.up(&parameter.with("description", json!("edited"))).succeeds();
     assert_encrypted(&stack, CANARY);
+}
+
+#[test]
+fn value_of_a_parameter_is_secret_only_by_its_name_its_format_or_a_label() {
+    let token = ["ghp", "_", &"madeUp".repeat(4)].concat();
+    for (name, value, is_secret) in [
+        ("/dns/zone", "Z0123456789ABCDEFGHIJ", false),
+        ("/shop/bucket", "shop-assets-1a2b3c4", false),
+        ("/auth/user-pool", "eu-west-1_Zk3Jq8Lm2", false),
+        ("/shop/image-tag", "3f9c2ab", false),
+        ("/shop/image", "shop:latest", false),
+        ("/vpc/private-subnets", "subnet-0a1b2c3d,subnet-1a2b3c4d", false),
+        ("/kms/key-id", "123e4567-e89b-42d3-a456-426614174000", false),
+        ("/kms/key", "arn:aws:kms:eu-west-1:123456789012:key/1", false),
+        ("/model/max-tokens", "1024", false),
+        ("/db/password", WORD, true),
+        ("/db/password/prod", WORD, true),
+        ("/secrets/vendor", CANARY, true),
+        ("/vendor/key", CANARY, true),
+        ("/vendor/auth", CANARY, true),
+        ("/db/url", "postgres://app:summer@db/shop", true),
+        ("/db/settings", r#"{"user": "app", "password": "summer"}"#, true),
+        ("/vendor/call", "Bearer Zk3Jq8Lm2Xv9", true),
+        ("/ci/checkout", &token, true),
+    ] {
+        let program = parameter(name, json!("none")).ignoring("value");
+        let mut stack = Stack::deployed(&program);
+        stack.cloud.change(name, json!({"Value": value}));
+        stack.refresh().succeeds();
+        stack.up(&program).succeeds().writes(&[]);
+        assert_eq!(stack.current().outputs["value"].is_secret(), is_secret, "{name} after a refresh");
+
+        // `get` reads as an import does.
+        stack.state.clear();
+        stack.import(&program, name);
+        assert_eq!(stack.current().outputs["value"].is_secret(), is_secret, "{name} after an import");
+    }
+}
+
+#[test]
+fn secure_string_and_the_programs_secret_stay_secret_under_a_neutral_name() {
+    let program = parameter("vendor", secret("none")).ignoring("value");
+    let mut stack = Stack::deployed(&program);
+    stack.cloud.change("vendor", json!({"Value": CANARY}));
+    stack.refresh().succeeds();
+    assert_encrypted(&stack, CANARY);
+
+    stack.state.clear();
+    stack.cloud.change("vendor", json!({"Type": "SecureString"}));
+    stack.import(&program, "vendor");
+    assert_encrypted(&stack, CANARY);
+}
+
+/// The state does not show whether a mark is the program's, so no read may remove it.
+#[test]
+fn stored_mark_of_a_parameter_ends_when_the_program_has_the_value_in_clear() {
+    let ignoring = parameter("tag", json!("none")).ignoring("value");
+    let mut stack = Stack::deployed(&ignoring);
+    for value in ["password=summer", "3f9c2ab"] {
+        stack.cloud.change("tag", json!({"Value": value}));
+        stack.refresh().succeeds();
+        assert_encrypted(&stack, value);
+    }
+
+    stack.up(&parameter("tag", json!("3f9c2ab"))).succeeds().writes(&[]);
+    stack.cloud.change("tag", json!({"Value": "7d1e4c5"}));
+    stack.refresh().succeeds();
+    stack.up(&ignoring).succeeds().writes(&[]);
+    assert!(!stack.current().outputs["value"].is_secret());
+}
+
+#[test]
+fn changed_count_of_tokens_stays_readable() {
+    let mut stack = Stack::deployed(&with_variables(json!({"MAX_TOKENS": "4096"})));
+    set_variables(&stack, json!({"MAX_TOKENS": "1024"}));
+    stack.refresh().succeeds();
+    let entry = stack.current();
+    assert!(has_in_clear(&entry.inputs, "1024") && has_in_clear(&entry.outputs, "1024"));
 }
 
 #[test]
@@ -82,10 +164,10 @@ fn value_that_the_program_has_in_clear_stays_readable() {
 #[test]
 fn import_encrypts_credentials_and_any_program_takes_it_over_without_a_write() {
     for value in [secret(CANARY), json!(CANARY)] {
-        let program = resource("ssm:Parameter", json!({"name": "db", "type": "String", "value": value}));
+        let program = parameter("db-password", value.clone());
         let mut stack = Stack::deployed(&program);
         stack.state.clear();
-        stack.import(&program, "db");
+        stack.import(&program, "db-password");
         assert_encrypted(&stack, CANARY);
         stack.drift_job().reports_drift(&[]);
         stack.up(&program).succeeds().writes(&[]);

@@ -9,6 +9,8 @@ const MAX_PHRASE_LENGTH: usize = 20;
 const MAX_NUMBER_LENGTH: usize = 18;
 /// The length of an account's id.
 const MAX_DIGITS: usize = 12;
+/// The length of a count of tokens.
+const MAX_COUNT_DIGITS: usize = 8;
 const ID_PREFIXES: &str = "ami eipalloc eni fs fsap i igw lt nat pl rtb sg snap subnet tgw vol vpc vpce";
 const AWS_DOMAINS: [&str; 4] = [".amazonaws.com", ".amazonaws.com.cn", ".cloudfront.net", ".on.aws"];
 const DOMAINS: [&str; 7] = [".com", ".dev", ".internal", ".io", ".local", ".net", ".org"];
@@ -21,10 +23,10 @@ const USERS: [&str; 4] = ["admin", "administrator", "root", "sa"];
 const SHORT_OPTIONS: [&str; 6] = ["-a", "-k", "-p", "-P", "-w", "-W"];
 
 pub(super) fn is_harmless(name: &str, text: &str) -> bool {
-    if text.is_empty() || is_arn(text) || ["true", "false"].iter().any(|it| text.eq_ignore_ascii_case(it)) {
+    if text.is_empty() || is_arn(text) || is_switch(text) {
         return true;
     }
-    if text.len() > MAX_TEXT_LENGTH || names::is_suspicious(name) {
+    if text.len() > MAX_TEXT_LENGTH || is_suspicious(name, text) {
         return false;
     }
     match serde_json::from_str(text) {
@@ -37,6 +39,21 @@ pub(super) fn is_harmless(name: &str, text: &str) -> bool {
     }
 }
 
+/// Whether the name of a parameter, such as `/stripe/key`, suggests that this value is a credential.
+pub(super) fn is_named_parameter(name: &str, text: &str) -> bool {
+    let is_plain = text.is_empty() || is_switch(text) || text.split(',').all(is_reference);
+    !is_plain && is_suspicious(&names::without_areas(name), text)
+}
+
+fn is_suspicious(name: &str, text: &str) -> bool {
+    let is_count = text.len() <= MAX_COUNT_DIGITS && text.bytes().all(|it| it.is_ascii_digit());
+    names::is_suspicious(name) && !(is_count && names::counts_tokens(name))
+}
+
+pub(super) fn is_switch(text: &str) -> bool {
+    ["true", "false"].iter().any(|it| text.eq_ignore_ascii_case(it))
+}
+
 fn has_only_harmless(name: &str, value: &Json) -> bool {
     match value {
         Json::Object(members) => members.iter().all(|(key, it)| has_only_harmless(key, it)),
@@ -45,7 +62,7 @@ fn has_only_harmless(name: &str, value: &Json) -> bool {
                 && items.iter().all(|it| has_only_harmless(name, it))
         }
         Json::String(text) => !super::is_doubtful(name, text),
-        Json::Number(_) => !names::is_suspicious(name),
+        Json::Number(number) => !is_suspicious(name, &number.to_string()),
         Json::Bool(_) | Json::Null => true,
     }
 }
@@ -63,7 +80,7 @@ pub(super) fn is_labeled(label: &str, value: &str) -> bool {
         // The same letters stand for a port or a directory.
         return !(value.starts_with(['/', '.', '-']) || value.parse::<u16>().is_ok());
     }
-    SCHEMES.iter().any(|it| label.eq_ignore_ascii_case(it)) || names::is_suspicious(label)
+    SCHEMES.iter().any(|it| label.eq_ignore_ascii_case(it)) || is_suspicious(label, value)
 }
 
 /// Recognizes `bob:swordfish`, `admin/swordfish` and the `-pswordfish` of `mysql`, but neither `redis:6379` nor `/bin:/sbin`.

@@ -4,6 +4,9 @@
 //! the value of a parameter, can be anything, so it is secret unless it is plainly harmless. *Prose*, such as a description
 //! or the condition of a policy, is secret if it has a generated string that is not a reference. Any other text, such as
 //! code, is secret if a label marks a generated string. A URL to which AWS delivers is a free value.
+//!
+//! In the provider's reads, the value of an SSM parameter is not a free value. Stacks share ids through those, and a mark
+//! would spread to everything that uses one. The converter writes files, so it stays strict.
 
 mod formats;
 mod harmless;
@@ -31,8 +34,7 @@ pub fn is_credential(name: &str, text: &str) -> bool {
 /// Whether text is a credential by its name alone.
 pub(crate) fn is_named_credential(name: &str, text: &str) -> bool {
     // `credentials` is often the ARN of a role, and `USE_TOKEN` a switch.
-    let is_switch = ["true", "false"].iter().any(|word| text.eq_ignore_ascii_case(word));
-    names::is_credential(name) && !text.is_empty() && !text.starts_with("arn:") && !is_switch
+    names::is_credential(name) && !text.is_empty() && !text.starts_with("arn:") && !harmless::is_switch(text)
 }
 
 /// The parts of a secret text that may be its credential.
@@ -62,6 +64,8 @@ enum Context {
     Prose,
     /// An address to which AWS delivers.
     Destination,
+    /// The value of a plain SSM parameter, which is secret only by its name, its format or a label.
+    Parameter,
 }
 
 /// One pass of a [`Detector`].
@@ -69,23 +73,33 @@ struct Search<'a> {
     owners: &'a [&'a str],
     is_public: &'a dyn Fn(&str) -> bool,
     is_known: &'a dyn Fn(&str) -> bool,
+    /// Whether the resource's `value` is a [`Context::Parameter`].
+    is_parameter: bool,
 }
 
 impl Detector<'_> {
     /// Marks them in place.
     pub fn mark(&self, members: &mut Map, object: Object) {
-        self.mark_some(members, object, &|_| true, &|_| false);
+        let search =
+            Search { owners: self.owners, is_public: self.is_public, is_known: &|_| false, is_parameter: false };
+        search.members(members, Shape::Declared(object), Context::Typed, self.owners, &|_| true);
     }
 
-    /// Searches only the selected properties, and skips the known strings, even those named like a credential.
-    pub(crate) fn mark_some(
+    /// Marks a read of the provider. Searches only the selected properties, and skips the known strings, even those named
+    /// like a credential.
+    pub(crate) fn mark_read(
         &self,
         members: &mut Map,
         object: Object,
         selects: &dyn Fn(&str) -> bool,
         is_known: &dyn Fn(&str) -> bool,
     ) {
-        let search = Search { owners: self.owners, is_public: self.is_public, is_known };
+        // A lookup can find a `SecureString`, although no create makes one.
+        let is_secure = |(key, it): (&String, &Value)| {
+            key.eq_ignore_ascii_case("type") && it.unsecret().as_str() == Some("SecureString")
+        };
+        let is_parameter = self.owners.contains(&"AWS::SSM::Parameter") && !members.iter().any(is_secure);
+        let search = Search { owners: self.owners, is_public: self.is_public, is_known, is_parameter };
         search.members(members, Shape::Declared(object), Context::Typed, self.owners, selects);
     }
 }
@@ -101,7 +115,7 @@ impl Search<'_> {
     ) {
         let is_pair = members.keys().any(|key| names::is_value(key));
         let labels = members.iter().filter(|(key, _)| is_pair && names::is_label(key));
-        let labels: Vec<_> = labels.filter_map(|(_, label)| label.as_str().map(str::to_owned)).collect();
+        let labels: Vec<_> = labels.filter_map(|(_, label)| label.unsecret().as_str().map(str::to_owned)).collect();
         for (key, member) in members.iter_mut().filter(|(key, member)| selects(key) && self.has_new_text(member)) {
             let place = match shape {
                 Shape::Declared(object) => object.member(key).1,
@@ -116,6 +130,9 @@ impl Search<'_> {
             let context = match context(key, place, shape, outer) {
                 _ if is_label => Context::Typed,
                 Context::Destination if self.owners.iter().any(|it| names::is_issuer(it)) => Context::Typed,
+                Context::Free if self.is_parameter && key.eq_ignore_ascii_case("value") && !owners.is_empty() => {
+                    Context::Parameter
+                }
                 context => context,
             };
             self.value(member, place, context, &names);
@@ -133,6 +150,7 @@ impl Search<'_> {
             (_, Value::String(text)) if !matches!(place.ty, Type::Enum(_)) => {
                 let is_withheld = match context {
                     Context::Free => names.iter().any(|name| is_doubtful(name, text)),
+                    Context::Parameter => names.iter().any(|name| harmless::is_named_parameter(name, text)),
                     Context::Prose => prose::has_random(text, self.is_public),
                     Context::Destination => harmless::is_doubtful_url(text, self.is_public),
                     Context::Typed | Context::Descriptive => prose::document_has_random(text, self.is_public),

@@ -47,6 +47,10 @@ const FINAL_HINTS: &str = "auth cred creds key keys pass psk pswd psw pw pwd sal
 /// The last words of names that only describe a credential, as in `TOKEN_TTL`.
 const QUALIFIERS: &str = "arn days enabled endpoint file header id length minutes mode name path prefix region seconds size \
     timeout ttl type url version";
+/// The words that make `token` a unit, as in `TOKEN_LIMIT`.
+const AMOUNTS: &str = "budget count limit";
+/// The hints that also name a folder of ordinary parameters, as in `/auth/user-pool` or `/vpc/private-subnets`.
+const AREAS: &str = "auth private";
 const DESCRIPTIVE: &str = "attributes dimension dimensions filter filters models selector selectors tag tags templates";
 /// The typed strings, and lists of them, that hold free values.
 const FREE_PROPERTIES: &str = "args arguments command commands configurationValues entryPoint input inputTemplate payload \
@@ -113,6 +117,22 @@ pub(super) fn is_suspicious(name: &str) -> bool {
     let words = name.to_snake_case();
     let is_qualified = words.rsplit('_').next().is_some_and(|last| has(QUALIFIERS, last));
     !is_qualified && (has_word(HINTS, name) || has_inner_hint(&words) || words.split('_').any(has_final_hint))
+}
+
+/// Whether the only hint in a name is at a model's tokens, as in `MAX_TOKENS`.
+pub(super) fn counts_tokens(name: &str) -> bool {
+    let words = name.to_snake_case();
+    let has_amount = has_word(AMOUNTS, name);
+    let is_unit = |word: &&str| ["tokens", "maxtokens"].contains(word) || (*word == "token" && has_amount);
+    let (units, others): (Vec<_>, Vec<_>) = words.split('_').partition(is_unit);
+    !units.is_empty() && !others.into_iter().any(is_suspicious)
+}
+
+/// The name of a parameter, without the words that say little unless they end it.
+pub(super) fn without_areas(name: &str) -> String {
+    let words = name.to_snake_case();
+    let (folders, last) = words.rsplit_once('_').unwrap_or(("", &words));
+    Vec::from_iter(folders.split('_').filter(|word| !has(AREAS, word)).chain([last])).join("_")
 }
 
 fn has_final_hint(word: &str) -> bool {

@@ -76,6 +76,26 @@ fn variables_are_secret_by_name_or_unless_plainly_harmless() {
 }
 
 #[test]
+fn count_of_tokens_is_harmless_but_a_numeric_credential_is_not() {
+    for (name, value, expected) in [
+        ("MAX_TOKENS", "1024", false),
+        ("maxOutputTokens", "200000", false),
+        ("MAX_TOKENS_TO_SAMPLE", "300", false),
+        ("TOKEN_LIMIT", "4096", false),
+        ("MODEL", r#"{"max_tokens": 1024}"#, false),
+        ("OPTIONS", "--max-tokens 1024", false),
+        ("API_TOKEN", "1024", true),
+        ("DB_PASSWORD", "1024", true),
+        ("AUTH_TOKENS", "1024", true),
+        ("API_TOKENS", "4815162342", true),
+        ("API_TOKENS", "summer", true),
+        ("MODEL", r#"{"token": 1024}"#, true),
+    ] {
+        assert_eq!(is_secret_variable(name, value), expected, "{name}={value}");
+    }
+}
+
+#[test]
 fn argument_is_judged_with_the_one_before_it() {
     for (command, expected) in [
         (json!(["redis-server", "--requirepass", "summer"]), true),
