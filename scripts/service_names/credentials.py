@@ -37,7 +37,9 @@ HEADER = """\
 """
 # Many models have no `sensitive` marks at all, so an output with such a name is a candidate too.
 CREDENTIAL_NAME = re.compile(
-    r"(password|passphrase|secret|token|credentials?|(access|api|auth|private|secret|shared|stream|vsan)key)(value)?$"
+    r"(password|passphrase|secret|token|credentials?"
+    r"|(access|api|auth|private|secret|shared|solution|^ssh|static|stream|^token|vsan)key"
+    r"|(app|nwk)s?(enc|int)?key)(value)?$"  # LoRaWAN's root and session keys
 )
 
 Segments = tuple[str, ...]

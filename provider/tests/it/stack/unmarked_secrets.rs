@@ -154,6 +154,29 @@ fn changed_count_of_tokens_stays_readable() {
 }
 
 #[test]
+fn keys_of_a_lorawan_device_are_encrypted_after_a_create_and_an_import() {
+    let (key, address) = ("0f".repeat(16), "1e".repeat(8));
+    let session = json!({"appSKey": key, "fNwkSIntKey": key, "nwkSEncKey": key, "sNwkSIntKey": key});
+    for activation in [
+        json!({"otaaV11": {"appKey": key, "nwkKey": key, "joinEui": address}}),
+        json!({"otaaV10x": {"appKey": key, "appEui": address}}),
+        json!({"abpV11": {"devAddr": address[..8], "sessionKeys": session}}),
+        json!({"abpV10x": {"devAddr": address[..8], "sessionKeys": {"appSKey": key, "nwkSKey": key}}}),
+    ] {
+        let inputs = json!({"type": "LoRaWAN", "destinationName": "uplink", "loRaWan": activation});
+        let device = resource("iotwireless:WirelessDevice", inputs);
+        let mut stack = Stack::deployed(&device);
+        assert_encrypted(&stack, &key);
+
+        let id = stack.state.remove(0).id;
+        stack.import(&device, &id);
+        assert_encrypted(&stack, &key);
+        assert!(has_in_clear(&stack.current().outputs, &address[..8]));
+        stack.up(&device).succeeds().writes(&[]);
+    }
+}
+
+#[test]
 fn value_that_the_program_has_in_clear_stays_readable() {
     let mut stack = Stack::deployed(&with_variables(json!({"BUILD": CANARY})));
     set_variables(&stack, json!({"STAGE": "blue"}));

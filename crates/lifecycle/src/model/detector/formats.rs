@@ -2,28 +2,34 @@
 
 use super::names;
 
-const MARKERS: [&str; 9] = [
+const MARKERS: [&str; 10] = [
     // Password hashes, as in htpasswd.
     "$2a$",
     "$2b$",
     "$2y$",
     "$apr1$",
     "PRIVATE KEY-----",
+    // The middle of OpenAI's keys, also of those that start with only `sk-`.
+    "T3BlbkFJ",
     "hooks.slack.com/services/",
     "discord.com/api/webhooks/",
     "events.pagerduty.com/integration/",
     ".webhook.office.com/",
 ];
-/// The beginnings of well-known tokens.
-const PREFIXES: &str =
-    "AIza gho_ ghp_ ghs_ github_pat_ glpat- rk_live_ sk-ant- sk-proj- sk_live_ sk_test_ whsec_ xoxb- xoxp-";
+/// The beginnings of well-known tokens. Bedrock's include their first Base64, because names start with `bedrock-api-key-`.
+const PREFIXES: &str = "ABSKQmVkcm9j AIza bedrock-api-key-YmVkcm9j gho_ ghp_ ghs_ github_pat_ glpat- rk_live_ sk-ant- \
+    sk-proj- sk_live_ sk_test_ whsec_ xoxb- xoxp-";
+/// These also start names, such as `sk-admin-dashboard`, so they count only before a capital.
+const AMBIGUOUS_PREFIXES: &str = "ghr_ ghu_ sk-admin- sk-svcacct-";
 const MIN_TOKEN_LENGTH: usize = 20;
 const MAX_NAME_LENGTH: usize = 64;
 
 pub(super) fn has_credential(text: &str) -> bool {
     let is_token = |word: &str| {
         let is_jwt = word.starts_with("eyJ") && word.contains(".eyJ");
-        word.len() >= MIN_TOKEN_LENGTH && (is_jwt || PREFIXES.split(' ').any(|prefix| word.starts_with(prefix)))
+        let starts = |prefixes: &str| prefixes.split(' ').any(|prefix| word.starts_with(prefix));
+        let has_capital = || word.contains(|it: char| it.is_ascii_uppercase());
+        word.len() >= MIN_TOKEN_LENGTH && (is_jwt || starts(PREFIXES) || (has_capital() && starts(AMBIGUOUS_PREFIXES)))
     };
     MARKERS.iter().any(|marker| text.contains(marker))
         || url_passwords(text).next().is_some()

@@ -96,6 +96,42 @@ fn count_of_tokens_is_harmless_but_a_numeric_credential_is_not() {
 }
 
 #[test]
+fn vendors_key_is_secret_without_a_label_but_a_similar_name_is_not() {
+    let is_secret = |text: &str| {
+        has_secret("CloudFront::Function", &json!({"FunctionCode": format!("var upstream = \"{text}\";")}))
+    };
+    for parts in [
+        ["ABSK", "QmVkcm9j"],
+        ["bedrock-api-key-", "YmVkcm9j"],
+        ["ghp", "_"],
+        ["ghr", "_"],
+        ["ghu", "_"],
+        ["sk-", "admin-"],
+        ["sk-", "svcacct-"],
+        ["sk-madeUp", "T3BlbkFJ"],
+    ] {
+        assert!(is_secret(&(parts.concat() + &"madeUp".repeat(4))), "{parts:?}");
+    }
+    for name in ["bedrock-api-key-production", "sk-admin-dashboard-1a2b3c4", "ghr_runner_scale_up_queue"] {
+        assert!(!is_secret(name), "{name}");
+    }
+}
+
+#[test]
+fn keys_of_a_lorawan_device_are_secret_but_its_addresses_are_not() {
+    let is_secret = |device: Json| has_secret("IoTWireless::WirelessDevice", &json!({"LoRaWAN": device}));
+    let hex = "0f".repeat(16);
+    for key in ["AppKey", "NwkKey"] {
+        assert!(is_secret(json!({"OtaaV11": {key: hex}})), "{key}");
+    }
+    for key in ["AppSKey", "FNwkSIntKey", "NwkSEncKey", "SNwkSIntKey"] {
+        assert!(is_secret(json!({"AbpV11": {"SessionKeys": {key: hex}}})), "{key}");
+    }
+    assert!(is_secret(json!({"AbpV10x": {"SessionKeys": {"NwkSKey": hex}}})));
+    assert!(!is_secret(json!({"DevEui": hex[..16], "OtaaV11": {"JoinEui": hex[..16]}})));
+}
+
+#[test]
 fn argument_is_judged_with_the_one_before_it() {
     for (command, expected) in [
         (json!(["redis-server", "--requirepass", "summer"]), true),
