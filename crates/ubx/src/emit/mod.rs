@@ -4,7 +4,7 @@ mod providers;
 mod python;
 mod yaml;
 
-use crate::artifact::{Artifact, FORMAT, Files, MANIFEST_FILE, Manifest, PROJECT, Vertex};
+use crate::artifact::{AWS_PACKAGE, Artifact, FORMAT, Files, MANIFEST_FILE, Manifest, PROJECT, Vertex};
 use crate::ir::Runtime;
 use crate::program::{Expr, Node, PROVIDER_PREFIX, Program};
 
@@ -28,6 +28,7 @@ pub(crate) fn emit(program: &Program, manifest: Manifest) -> Artifact {
 
     let mut project = format!("{HEADER}name: {PROJECT}\nruntime: {language}\n");
     project.extend(manifest.backend.iter().map(|url| format!("backend:\n  url: {}\n", quote(url))));
+    project.extend(config(program));
 
     let resources = program
         .nodes
@@ -42,6 +43,15 @@ pub(crate) fn emit(program: &Program, manifest: Manifest) -> Artifact {
 
     files.extend([("Pulumi.yaml", project), (MANIFEST_FILE, format!("{:#}\n", serde_json::json!(manifest)))]);
     Artifact { manifest, files: files.into_iter().map(|(name, content)| (name.to_owned(), content)).collect::<Files>() }
+}
+
+/// Repeats the consents in the project's config, which reaches every provider. A removed resource is deleted by the
+/// provider in its state, and a provider without resources does not pass its own consents on.
+fn config(program: &Program) -> Option<String> {
+    let consents = providers::consents(program);
+    let entries = comma_separated(consents.iter().map(|(key, value)| format!("{}: {}", quote(key), quote(value))));
+    let key = format!("{AWS_PACKAGE}:{}", providers::CONSENTS);
+    (!consents.is_empty()).then(|| format!("config:\n  {key}:\n    value: {{{entries}}}\n"))
 }
 
 fn vertex(node: &Node) -> Vertex {

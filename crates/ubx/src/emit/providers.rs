@@ -1,4 +1,4 @@
-//! Describes a program's AWS providers for the manifest.
+//! Describes a program's AWS providers for the manifest and the project file.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,10 @@ use serde_json::{Value as Json, json};
 use value::json::SIGNATURE_KEY;
 
 use crate::artifact::{AWS_PACKAGE, Provider, Settings};
-use crate::program::{Expr, Program};
+use crate::program::{Expr, Node, PROVIDER_PREFIX, Program};
+
+/// The provider's setting for consents to a loss of data.
+pub(super) const CONSENTS: &str = "allowDataLossOnce";
 
 /// Bounds the size and depth of a setting, because variables can nest without limit.
 const MAX_EXPRESSIONS: usize = 100;
@@ -29,6 +32,19 @@ pub(super) fn describe(program: &Program) -> Vec<Provider> {
         provider.resources.insert(node.name.clone());
     }
     providers.into_values().collect()
+}
+
+/// Returns the keys and values of the consents in the provider without an alias, apart from secret and unknown ones.
+pub(super) fn consents(program: &Program) -> Vec<(String, String)> {
+    let is_provider = |node: &&Node| node.resource.as_ref().is_some_and(|it| it.token.starts_with(PROVIDER_PREFIX));
+    let provider = program.nodes.iter().filter(is_provider).find(|node| node.name == AWS_PACKAGE);
+    let Some(Expr::Object(config)) = provider.map(|node| &node.value) else { return Vec::new() };
+    let Some(Expr::Object(consents)) = config.get(CONSENTS) else { return Vec::new() };
+    let known = |(key, value): (&String, &Expr)| {
+        let mut budget = MAX_EXPRESSIONS;
+        Some((key.clone(), evaluate(program, value, &mut budget)?.as_str()?.to_owned()))
+    };
+    consents.iter().filter_map(known).collect()
 }
 
 fn settings(program: &Program, config: &Expr) -> Settings {
