@@ -8,6 +8,7 @@ A provider for another system needs --native and --runner, and also shares a sta
 import argparse
 import json
 import os
+import re
 import shlex
 import shutil
 import signal
@@ -115,8 +116,9 @@ class Sandbox:
         require(expect in result.stdout, f"expected {expect!r} in:\n{result.stdout}")
         return result.stdout
 
-    def pulumi(self, arguments: str, expect: str = "") -> str:
-        return self.run("pulumi", "--non-interactive", "--color=never", *arguments.split(), expect=expect)
+    def pulumi(self, arguments: str, expect: str = "", status: int = 0) -> str:
+        command = ["pulumi", "--non-interactive", "--color=never", *arguments.split()]
+        return self.run(*command, expect=expect, status=status)
 
     def admin(self, path: str, method: str = "GET", body: object = None) -> Any:
         """Calls the emulator's admin API."""
@@ -190,6 +192,21 @@ def kill_create(sandbox: Sandbox) -> None:
     require(len(queues) == 1, f"expected one queue, found {queues}")
 
 
+def remove_only_store(sandbox: Sandbox) -> None:
+    """Such an `up` sends the calls of a destroy, so the provider must read the arguments of its parent process."""
+    project, empty = sandbox.program / "Pulumi.yaml", f"name: {EXAMPLE.name}\nruntime: yaml\n"
+    project.write_text(f"{empty}resources:\n  jobs:\n    type: aws-native:sqs:Queue\n")
+    sandbox.pulumi("up --yes --skip-preview")
+    project.write_text(empty)
+    output = sandbox.pulumi("up --yes --skip-preview", expect="and lose its data", status=1)
+    require(sandbox.admin(f"resources?type={QUEUE}"), "the refused run deleted the queue")
+    consents = re.findall(r"'(aws-native:allowDataLossOnce\.\w+)' '(\S+)' --stack dev", output)
+    require(consents, f"expected a consent in:\n{output}")
+    sandbox.pulumi(f"config set --path {' '.join(consents[0])}")
+    sandbox.pulumi("up --yes --skip-preview", expect="1 deleted")
+    require(not sandbox.admin("resources"), "the consent did not remove the queue")
+
+
 def uninstall(sandbox: Sandbox, provider: Path, installed: Path) -> None:
     if provider.suffix == ".exe":
         # Windows cannot delete a running program.
@@ -216,9 +233,14 @@ def check(sandbox: Sandbox, provider: Path) -> None:
         deploy_and_edit(sandbox)
         if sandbox.runner:
             kill_create(sandbox)
+        # The stack has a bucket, whose destroy needs no consent.
         sandbox.pulumi("destroy --yes --skip-preview")
         remaining = sandbox.admin("resources")
         require(not remaining, f"destroy left {remaining}")
+        if sandbox.runner and provider.suffix == ".exe":
+            print("Not checked: the removal of the only store, because Wine does not show a Linux parent process")
+        else:
+            remove_only_store(sandbox)
         uninstall(sandbox, provider, installed)
 
 

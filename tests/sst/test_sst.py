@@ -67,6 +67,22 @@ class Sst(unittest.TestCase):
         app.run("sst remove")
         self.assertEqual(app.count(MEMORY, QUEUE), [0, 0])
 
+    def test_only_store_needs_consent_in_a_deploy_and_none_in_a_remove(self) -> None:
+        app = self.app
+        app.environment["SST_STAGE"] = "dev"
+        app.run(INSTALL)
+        for program in (CHAT, AUDIT):
+            self.deploy(program)
+            consent = self.refused_consent("")
+            self.assertEqual(sum(app.count(MEMORY, QUEUE)), 1)
+            self.deploy("", settings_with(consent))
+            self.assertEqual(app.count(MEMORY, QUEUE), [0, 0])
+
+        self.deploy(CHAT)
+        self.refused_consent("")
+        app.run("sst remove")
+        self.assertEqual(app.count(MEMORY), [0])
+
     def test_refused_remove_prints_the_step_that_lifts_the_protection(self) -> None:
         app = self.app
         app.run(INSTALL)

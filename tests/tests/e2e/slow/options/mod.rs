@@ -191,6 +191,7 @@ fn protect_prevents_deletion() {
     assert_eq!((sandbox.state().unwrap().len(), cloud.resources("AWS::S3::Bucket").unwrap().len()), (1, 1));
     assert_eq!(order(&cloud), Vec::<String>::new());
     // Removing it from the program does not delete it either.
+    sandbox.allow_losses().unwrap();
     sandbox.write_program("name: options\nruntime: yaml\nresources: {}\n").unwrap();
     assert!(!sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap().ok);
     assert_eq!(cloud.resources("AWS::S3::Bucket").unwrap().len(), 1);

@@ -8,6 +8,8 @@ use super::{DESTROY, LOGS, Stack, TABLE, advised, assert_contains, log_group, re
 
 mod consents;
 mod deletes;
+#[cfg(unix)]
+mod last_store;
 mod proofs;
 mod replacements;
 
