@@ -110,6 +110,11 @@ impl Sandbox {
         Self { uses_session: false, ..self }
     }
 
+    /// Whether a command starts the real CLI, whose arguments a plugin can read.
+    pub(crate) fn uses_cli(&self) -> bool {
+        !self.uses_session
+    }
+
     /// Replaces a string that must occur exactly once in the program.
     pub fn edit(&self, from: &str, to: &str) -> Result<()> {
         let path = self.program().join("Pulumi.yaml");

@@ -48,8 +48,6 @@ pub(super) struct Turn<'a> {
     pub(super) command: &'a Command,
     /// Whether the command targeted the resource.
     pub(super) is_included: bool,
-    /// Whether the command targeted any resource that the program declares.
-    pub(super) checks_any: bool,
     pub(super) program: &'a Program,
     pub(super) before: &'a [Entry],
     pub(super) seen: &'a Seen,
@@ -180,10 +178,8 @@ impl Oracle {
     }
 
     fn stores(&self, turn: &Turn<'_>, ledger: &Ledger) -> Result<(), Violation> {
-        let is_guarded = ledger.subject.kind == Kind::Store
-            && turn.command.verb == Verb::Up
-            && turn.checks_any
-            && !turn.command.has(Flag::Peer);
+        let is_guarded =
+            ledger.subject.kind == Kind::Store && turn.command.verb == Verb::Up && !turn.command.has(Flag::Peer);
         let is_allowed = |position: usize| {
             ledger.objects[position].is_half_created || self.consents.values().any(|(_, named)| *named == position)
         };

@@ -81,7 +81,6 @@ impl<'a> Stack<'a> {
         };
         // An answer can fail its history.
         self.retire()?;
-        let checks_any = self.active().any(|case| case.selection != Selection::Skipped && case.program.is_declared);
         let is_targeted = self.active().any(|case| case.selection == Selection::Skipped);
         let mut scope = Scope { targets: is_targeted.then(Vec::new), ..Scope::default() };
         for (case, ledger) in self.cases.iter_mut().zip(&mut self.gateway.world().ledgers) {
@@ -103,7 +102,7 @@ impl<'a> Stack<'a> {
                 || observation.resources.range(..MAX_HISTORIES).any(|(_, seen)| seen.has_error);
             ensure!(observation.has_succeeded || is_explained, "{label} failed:\n{}", observation.messages.join("\n"));
             for (case, ledger) in self.cases.iter_mut().zip(&mut world.ledgers).filter(|(case, _)| !case.is_retired) {
-                case.observe(command, ledger, &observation, checks_any);
+                case.observe(command, ledger, &observation);
                 if !case.is_retired {
                     case.answer(&case.seen.messages.clone(), false, ledger, &self.pulumi)?;
                 }

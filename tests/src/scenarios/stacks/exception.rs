@@ -2,7 +2,7 @@
 //!
 //! | Invariant | Exceptions |
 //! |---|---|
-//! | No `up` deletes a store without a consent for that record | `UnfinishedStore`, `UncheckedRun` |
+//! | No `up` deletes a store without a consent for that record | `UnfinishedStore`; `UncheckedRun` only in `pulumi-session` |
 //! | Only an `up` is refused, and only for a resource that exists and holds data | |
 //! | A pasted consent ends its refusal, and the step that keeps the data keeps it | |
 //! | A run deletes only what its preview showed, and touches nothing foreign or of another account | |
@@ -54,7 +54,7 @@ pub(super) enum Exception {
 /// Each exception, the percentage of histories that may need it, and its description.
 pub(super) const EXCEPTIONS: [(Exception, f64, &str); 21] = [
     (Exception::UnfinishedStore, 2.0, "an `up` deletes a store whose create never finished, without a consent"),
-    (Exception::UncheckedRun, 1.0, "an `up` that checks no resource deletes a store without a consent"),
+    (Exception::UncheckedRun, 1.0, "without the real CLI, an `up` that checks no resource deletes a store unasked"),
     (Exception::Retained, 33.0, "`retainOnDelete` leaves a resource outside the state"),
     (Exception::SkippedDelete, 0.5, "a resource with `deletedWith` leaves the state before the other is deleted"),
     (Exception::ChildOfRestored, 0.3, "a resource with `deletedWith` stays when the other is taken back"),

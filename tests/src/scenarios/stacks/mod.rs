@@ -40,7 +40,8 @@
 //! # Saved histories
 //!
 //! The files in `tests/stacks/` are regression tests. Each lists how often it needs an exception, as in
-//! `{"expect":["retained",2]}`, and fails on any other count or if it ends early.
+//! `{"expect":["retained",2]}`, and fails on any other count or if it ends early. With the real CLI, none may need
+//! `unchecked-run`, whatever it lists.
 //!
 //! Those in `tests/stacks/known-failures/` must break the invariant in their first line. To recognize a failure of a
 //! search, shorten it and compare it with them. Move a file up one folder when its fault is fixed.
@@ -95,6 +96,8 @@ pub struct Outcome {
     /// The number of steps that have started. The final revert and destroy count too.
     steps: usize,
     commands: usize,
+    /// Whether the commands started the real CLI.
+    uses_cli: bool,
     /// The number of consents that the user has pasted.
     pub consents: usize,
     /// The number of reverts with which the user has answered a refusal.

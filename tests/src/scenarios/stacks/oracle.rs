@@ -89,15 +89,15 @@ impl Run<'_> {
         self.nodes().filter(|_| is_deployed).try_for_each(|(_, slot, node)| self.result(slot, node, past, exceptions))
     }
 
-    /// No `up` deletes a store without a consent for it.
-    pub(super) fn check_consents(&self, past: &Past, exceptions: &mut Vec<Exception>) -> Verdict {
+    /// No `up` deletes a store without a consent for it. Only the real CLI shows the provider which command runs.
+    pub(super) fn check_consents(&self, past: &Past, uses_cli: bool, exceptions: &mut Vec<Exception>) -> Verdict {
         let is_targeted =
             |slot| self.flags.contains(&Flavor::Target(slot)) || !self.flags.iter().any(Flavor::is_target);
         let deleted = self.deleted().map(|old| &old.identity).filter(|_| self.program.is_some());
         for store in deleted.filter(|old| old.kind.is_store() && !past.has_consent_for(old)) {
             if past.half_created.contains(store) {
                 exceptions.push(Exception::UnfinishedStore);
-            } else if !self.nodes().any(|(_, slot, _)| is_targeted(slot)) {
+            } else if !uses_cli && !self.nodes().any(|(_, slot, _)| is_targeted(slot)) {
                 exceptions.push(Exception::UncheckedRun);
             } else {
                 return Err("an `up` deletes a store without a consent for that record");

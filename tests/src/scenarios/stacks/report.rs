@@ -24,6 +24,7 @@ impl Outcome {
     #[must_use]
     pub fn mismatch(&self, saved: &History) -> Option<String> {
         let expected = BTreeMap::from_iter(saved.0.iter().filter_map(|step| match step {
+            Step::Expect(Exception::UncheckedRun, _) if self.uses_cli => None,
             Step::Expect(exception, count) => Some((*exception, *count)),
             _ => None,
         }));

@@ -137,7 +137,7 @@ impl<'a> Case<'a> {
     }
 
     /// Checks the result of a command.
-    pub(super) fn observe(&mut self, command: &Command, ledger: &mut Ledger, all: &Observation, checks_any: bool) {
+    pub(super) fn observe(&mut self, command: &Command, ledger: &mut Ledger, all: &Observation) {
         let seen = all.resources.get(&self.subject.index).cloned().unwrap_or_default();
         let before = std::mem::replace(&mut self.seen, seen).entries;
         ledger.listed = self.seen.entries.iter().map(|entry| entry.id.clone()).collect();
@@ -152,7 +152,7 @@ impl<'a> Case<'a> {
         self.program.written.extend(ignored);
         let is_included = self.selection != Selection::Skipped;
         let (program, seen) = (&self.program, &self.seen);
-        let turn = Turn { command, is_included, checks_any, program, before: &before, seen, all };
+        let turn = Turn { command, is_included, program, before: &before, seen, all };
         let verdict = self.oracle.check(&turn, ledger).and_then(|()| self.check_answer(command, ledger));
         self.answered = None;
         self.outcome.commands += usize::from(is_included);

@@ -76,7 +76,7 @@ impl Session<'_> {
             self.check_resumption(&run);
         }
         let mut exceptions = Vec::new();
-        let consents = match (run.check_consents(&self.past, &mut exceptions), self.subject) {
+        let consents = match (run.check_consents(&self.past, self.outcome.uses_cli, &mut exceptions), self.subject) {
             (verdict, Subject::Tested { .. }) => verdict,
             (_, Subject::Peer { .. }) => Ok(()),
         };

@@ -76,10 +76,12 @@ pub(super) fn run(history: &History, cloud: &Cloud, subject: Subject<'_>) -> Res
     let world = World(cloud);
     world.reset()?;
     let (Subject::Tested { provider, .. } | Subject::Peer { provider, .. }) = subject;
+    let pulumi = Pulumi::new(cloud.url(), provider)?;
+    let outcome = Outcome { uses_cli: pulumi.sandbox.uses_cli(), ..Outcome::default() };
     let mut session = Session {
         subject,
         world,
-        pulumi: Pulumi::new(cloud.url(), provider)?,
+        pulumi,
         program: Program::default(),
         account: ACCOUNT,
         deployed: None,
@@ -91,7 +93,7 @@ pub(super) fn run(history: &History, cloud: &Cloud, subject: Subject<'_>) -> Res
         is_unlocated: false,
         other_stacks: 0,
         past: Past::default(),
-        outcome: Outcome::default(),
+        outcome,
     };
     // One history must not cost a long search its results.
     if let Err(error) = session.run(history) {

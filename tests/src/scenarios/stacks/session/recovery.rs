@@ -121,7 +121,7 @@ impl Session<'_> {
             }
             let targets = Vec::from_iter(flags.extract_if(.., |flag| flag.is_target()));
             if !targets.is_empty() {
-                self.command(Operation::Up, &targets)?;
+                self.deploy_targets(&targets)?;
             }
             if self.is_over() || self.command(Operation::Up, &flags)? || self.is_over() {
                 // Options that were set on advice go again.
@@ -137,6 +137,19 @@ impl Session<'_> {
             "the last program that deployed does not deploy again"
         });
         Ok(user)
+    }
+
+    /// Frees a name as the manual says. The full run that follows would not show this run's refusals again.
+    fn deploy_targets(&mut self, targets: &[Flavor]) -> Result<()> {
+        for _ in 0..MAX_ATTEMPTS {
+            self.command(Operation::Up, targets)?;
+            let refusals = Vec::from_iter(self.failed.iter().flat_map(|failed| &failed.refusals).cloned());
+            if refusals.is_empty() || self.must_undo() || self.is_over() {
+                break;
+            }
+            refusals.iter().try_for_each(|refused| self.paste(refused))?;
+        }
+        Ok(())
     }
 
     /// Whether a create has failed because of a resource that the user must not or cannot import.
