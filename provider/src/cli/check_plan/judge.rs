@@ -121,10 +121,10 @@ impl<'a> Judge<'a> {
 
         let own = consent::of_record(&urn, &record.id, record.created_at);
         // The verdicts concern the current entry. An old one can have the same inputs.
-        let digests = [own.clone(), consent::of_inputs(&urn, &inputs)].into_iter().filter(|_| !state.awaits_deletion);
+        let digests = [own.clone(), consent::of_inputs(&urn, &inputs)].into_iter().filter(|_| !deletion.is_old);
         let with =
             |verdict: fn(String) -> Verdict| digests.clone().find(|it| self.verdicts.contains(&verdict(it.clone())));
-        let is_taken_back = state.awaits_deletion && self.verdicts.contains(&Verdict::taken_back(&urn, &record.id));
+        let is_taken_back = deletion.is_old && self.verdicts.contains(&Verdict::taken_back(&urn, &record.id));
         if is_taken_back || with(Verdict::Gone).is_some() {
             return Ok(());
         }
@@ -161,12 +161,12 @@ impl<'a> Judge<'a> {
             return Ok(());
         }
         let cause = match self.declared.contains_key(deletion.urn) {
-            _ if state.awaits_deletion => Cause::ReplacedEarlier,
+            _ if deletion.is_old => Cause::ReplacedEarlier,
             true => Cause::Replaced,
             false => Cause::Removed,
         };
         // A consent withdraws the earlier one of its key, so two records that go in one run need two keys.
-        let shares_urn = state.awaits_deletion && self.deleted.get(deletion.urn) > Some(&1);
+        let shares_urn = deletion.is_old && self.deleted.get(deletion.urn) > Some(&1);
         findings.losses.push(Loss {
             key: consent::key(&urn) + if shares_urn { &own } else { "" },
             is_exemptible: settings.follows_stack && !self.names.contains(urn.name()),

@@ -45,9 +45,9 @@ pub(super) struct State<'a> {
     provider: String,
     /// False for a component.
     custom: bool,
-    /// Whether an earlier run has replaced it.
+    /// Whether this run or an earlier one has replaced it.
     #[serde(rename = "delete")]
-    pub(super) awaits_deletion: bool,
+    awaits_deletion: bool,
     pending_replacement: bool,
     retain_on_delete: bool,
     pub(super) deleted_with: String,
@@ -72,6 +72,8 @@ pub(super) struct Deletion<'a> {
     /// The URN that the program uses, which differs from the entry's under an alias.
     pub(super) urn: &'a str,
     pub(super) state: &'a State<'a>,
+    /// Whether an earlier run has replaced the entry.
+    pub(super) is_old: bool,
 }
 
 impl<'a> Plan<'a> {
@@ -97,12 +99,15 @@ impl<'a> Plan<'a> {
     pub(super) fn deletions(&self) -> Vec<Deletion<'_>> {
         // The project option `refresh` shows a resource that is gone as a delete, and the program then creates it.
         let created = HashSet::<&str>::from_iter(self.with_op(&["create"]).map(|step| step.urn.as_str()));
+        let replaced = self.with_op(&["replace"]).filter_map(|step| Some(step.old_state.as_ref()?.identity()));
+        let replaced = HashSet::<_>::from_iter(replaced);
         let deletions = self.with_op(&["delete", "delete-replaced"]).filter_map(|step| {
             let state = step.old_state.as_ref()?;
             let is_gone = state.pending_replacement
                 || (step.op == "delete" && !state.awaits_deletion && created.contains(step.urn.as_str()));
             let is_resource = state.custom && !state.r#type.starts_with("pulumi:providers:");
-            (is_resource && !is_gone && !state.retain_on_delete).then_some(Deletion { urn: &step.urn, state })
+            let is_old = state.awaits_deletion && !replaced.contains(&state.identity());
+            (is_resource && !is_gone && !state.retain_on_delete).then_some(Deletion { urn: &step.urn, state, is_old })
         });
         deletions.collect()
     }
@@ -161,6 +166,11 @@ impl<'a> Plan<'a> {
 impl State<'_> {
     pub(super) fn token(&self) -> &str {
         &self.r#type
+    }
+
+    /// After a revert, two entries of a URN have one id.
+    fn identity(&self) -> (&str, &str, Option<&str>) {
+        (&self.urn, &self.id, self.created.as_deref())
     }
 
     pub(super) fn provider_urn(&self) -> &str {

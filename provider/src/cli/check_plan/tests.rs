@@ -57,8 +57,9 @@ fn listed(steps: &[Json], verdicts: &[Verdict]) -> Vec<String> {
 #[test]
 fn replacement_follows_the_verdict_and_is_judged_as_a_delete_without_one() {
     for (token, without_verdict) in [(QUEUE, &["a"][..]), ("aws-native:logs:LogGroup", &[])] {
-        let old = state(token, "a", &json!({}));
-        let steps = [step("delete-replaced", &old)];
+        let old = state(token, "a", &json!({"delete": true}));
+        let replacement = json!({"op": "replace", "urn": old["urn"], "oldState": old, "newState": {"urn": old["urn"]}});
+        let steps = [replacement, step("delete-replaced", &old)];
         assert_eq!(listed(&steps, &[Verdict::Refused(digest(&old))]), ["a"]);
         assert_eq!(listed(&steps, &[Verdict::Uncertain(digest(&old))]), ["a?"]);
         assert!(listed(&steps, &[Verdict::Gone(digest(&old))]).is_empty());
