@@ -32,9 +32,11 @@ impl EngineClient {
     }
 }
 
-pub(super) async fn log(channel: Channel, severity: LogSeverity, message: &str) {
+pub(super) async fn log(channel: Channel, severity: LogSeverity, message: &str) -> bool {
     let request = LogRequest { severity: severity.into(), message: message.to_owned() };
-    if !matches!(timeout(TIMEOUT, Client::new(channel).log(request)).await, Ok(Ok(_))) {
+    let is_received = matches!(timeout(TIMEOUT, Client::new(channel).log(request)).await, Ok(Ok(_)));
+    if !is_received {
         tracing::debug!("failed to log to the engine");
     }
+    is_received
 }

@@ -59,10 +59,10 @@ impl EngineClient {
     /// Logs a message about resource `urn`, which may be empty. An `ephemeral` message appears only in the status line.
     ///
     /// Waits up to five seconds for delivery, so that messages arrive in order and before the RPC's response.
-    /// `lumirpc.Engine` receives neither `urn` nor `ephemeral`.
-    pub(crate) async fn log(&self, severity: LogSeverity, urn: &str, message: &str, ephemeral: bool) {
+    /// `lumirpc.Engine` receives neither `urn` nor `ephemeral`. Returns whether the engine has received the message.
+    pub(crate) async fn log(&self, severity: LogSeverity, urn: &str, message: &str, ephemeral: bool) -> bool {
         let Some(channel) = self.current().and_then(|engine| engine.channel()) else {
-            return;
+            return false;
         };
         if self.is_lumi {
             return lumi::log(channel, severity, message).await;
@@ -76,10 +76,11 @@ impl EngineClient {
         };
         let mut client = engine_client::EngineClient::new(channel);
         match tokio::time::timeout(TIMEOUT, client.log(request)).await {
-            Ok(Ok(_)) => {}
+            Ok(Ok(_)) => return true,
             Ok(Err(status)) => tracing::debug!(code = ?status.code(), "failed to log to the engine"),
             Err(_) => tracing::debug!("timed out logging to the engine"),
         }
+        false
     }
 
     /// Logs a debug message.
@@ -97,6 +98,11 @@ impl EngineClient {
         let prefixed = (!self.is_lumi && is_under_sst()).then(|| format!("warning: {message}"));
         let severity = if prefixed.is_some() { LogSeverity::Info } else { LogSeverity::Warning };
         self.log(severity, urn, prefixed.as_deref().unwrap_or(message), false).await;
+    }
+
+    /// Logs an error, which does not fail the run by itself. Returns whether the engine has received it.
+    pub async fn error(&self, urn: &str, message: &str) -> bool {
+        self.log(LogSeverity::Error, urn, message, false).await
     }
 
     /// Updates the resource's status line.
