@@ -23,7 +23,7 @@ pub fn install_panic_hook() {
     }));
 }
 
-/// Runs a handler, converting a panic to an `Internal` status and truncating long error messages.
+/// Runs a handler, converting a panic to an `Internal` status.
 pub(super) async fn catch_panic<T>(
     method: &str,
     about: &str,
@@ -31,7 +31,7 @@ pub(super) async fn catch_panic<T>(
 ) -> Result<T, Status> {
     let mut handler = std::pin::pin!(handler);
     std::future::poll_fn(|context| match catch_unwind(AssertUnwindSafe(|| handler.as_mut().poll(context))) {
-        Ok(poll) => poll.map_err(super::status::truncate_status),
+        Ok(poll) => poll,
         Err(_) => Poll::Ready(Err(panic_status(method, about))),
     })
     .await
@@ -40,11 +40,11 @@ pub(super) async fn catch_panic<T>(
 fn panic_status(method: &str, about: &str) -> Status {
     let location = LOCATION.with(|slot| slot.borrow_mut().take()).unwrap_or_else(|| "an unknown location".to_owned());
     let call = if about.is_empty() { method.to_owned() } else { format!("{method} of {about:?}") };
-    Status::internal(super::status::truncate(format!(
+    Status::internal(format!(
         "{call} hit a bug in the aws-native provider, version {}, at {location}; please report it with this message \
          and a program that reproduces it",
         super::VERSION
-    )))
+    ))
 }
 
 #[cfg(test)]

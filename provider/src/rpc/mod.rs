@@ -33,6 +33,7 @@ mod diff;
 pub(crate) mod functions;
 mod inflight;
 mod list;
+mod long_errors;
 pub mod lumi;
 mod notices;
 mod parameterize;
@@ -122,6 +123,7 @@ impl Provider {
                 None if is_published => schema::for_published_sdk(schema, &request),
                 None => schema::open(schema, &request),
             });
+            let result = result.map_err(long_errors::fit);
             line.into_iter().for_each(|mut line| line.end(&result, |_| serde_json::json!({"schema": "(streamed)"})));
             result
         }

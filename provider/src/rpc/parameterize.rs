@@ -6,7 +6,7 @@ use protocol::pulumirpc::parameterize_request::{Parameters, ParametersValue};
 use tonic::Status;
 use value::Urn;
 
-use super::{Field, Provider, decode, pb, status};
+use super::{Field, Provider, decode, pb};
 use crate::packages::sources::Sources;
 use crate::packages::{Arguments, Package, PackageError};
 
@@ -71,7 +71,7 @@ async fn blocking<T: Send + 'static>(
 }
 
 fn to_status(error: PackageError) -> Status {
-    Status::invalid_argument(status::truncate(error.to_string()))
+    Status::invalid_argument(error.to_string())
 }
 
 fn canceled() -> Status {

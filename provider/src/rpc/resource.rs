@@ -296,10 +296,11 @@ impl Provider {
         // A preview that goes on after its question must not also warn of a removal.
         let answered = stack.apply_answers(kind, &urn, &mut olds, &news, &request.ignore_changes, Some(true));
         if let Some(message) = answered.question {
+            let error = failed(Failure::Refused { code: Code::FailedPrecondition, message });
             if !request.preview || run.questions.is_last().await {
-                return Err(failed(Failure::Refused { code: Code::FailedPrecondition, message }));
+                return Err(error);
             }
-            self.warn(&request.urn, &[message]).await;
+            self.warn(&request.urn, &[error.message().to_owned()]).await;
         }
 
         let update = UpdateRequest {

@@ -53,16 +53,14 @@ pub(super) fn of_package(run: &Run, request: &GetSchemaRequest) -> Result<Option
     let loaded = run.packages.versions(&name);
     match loaded.iter().rfind(|package| version.is_empty() || package.version == version) {
         Some(package) => Ok(Some(package.schema())),
-        None if loaded.is_empty() => Err(not_found(format!("package {name:?} is not loaded; call Parameterize first"))),
+        None if loaded.is_empty() => {
+            Err(Status::not_found(format!("package {name:?} is not loaded; call Parameterize first")))
+        }
         None => {
             let versions = loaded.iter().map(|package| package.version.as_str()).collect::<Vec<_>>().join(", ");
-            Err(not_found(format!("package {name:?} is not loaded in version {version:?}, only in {versions}")))
+            Err(Status::not_found(format!("package {name:?} is not loaded in version {version:?}, only in {versions}")))
         }
     }
-}
-
-fn not_found(message: String) -> Status {
-    Status::not_found(super::status::truncate(message))
 }
 
 fn check_version(request: &GetSchemaRequest) -> Result<(), Status> {

@@ -24,9 +24,8 @@ impl Provider {
     ) -> Result<Response<R>, Status> {
         let line = self.recorder.line(method, &request);
         // Each wrapper would otherwise reserve room for several copies of the handler's future.
-        around(line, catch_panic(method, about, self.redacting(Box::pin(handler(request)))), R::to_json)
-            .await
-            .map(Response::new)
+        let handler = catch_panic(method, about, self.redacting(Box::pin(handler(request))));
+        around(line, self.delivering(about, handler), R::to_json).await.map(Response::new)
     }
 }
 
@@ -188,7 +187,8 @@ impl ResourceProvider for Provider {
         let request = request.into_inner();
         let line = self.recorder.line("List", &request);
         let handler = catch_panic("List", &request.token, self.redacting(self.list_resources(&request)));
-        let page = around(line, handler, |page| page.iter().map(list::log_entry).collect()).await?;
+        let page =
+            around(line, self.delivering("", handler), |page| page.iter().map(list::log_entry).collect()).await?;
         let messages = page.into_iter().map(|response| Ok(pb::ListResponse { response: Some(response) }));
         Ok(Response::new(Box::pin(tonic::codegen::tokio_stream::iter(messages))))
     }

@@ -16,11 +16,6 @@ use value::Map;
 
 use super::{Field, decode};
 
-/// The message is sent in a header, and peers drop an oversized status together with its code.
-const MAX_MESSAGE_BYTES: usize = 4096;
-/// The room for the note that replaces the middle of a message.
-const MAX_NOTE_BYTES: usize = 64;
-
 /// Converts a lifecycle failure, redacting the secrets found in the `request` fields.
 ///
 /// `request_inputs` is recorded if a partial failure has no inputs. A partial create asks the engine to refresh the
@@ -29,10 +24,9 @@ const MAX_NOTE_BYTES: usize = 64;
 pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Field]) -> Status {
     let secrets = Secrets::of(&decoded(request));
     match failure {
-        // `catch_panic` truncates the message.
         Failure::Refused { code, message } => Status::new(self::code(code), secrets.hide(message)),
         Failure::InitFailed { id, properties, inputs, message } => {
-            let message = truncate(secrets.hide(message));
+            let message = secrets.hide(message);
             let inputs = if inputs.is_empty() {
                 request_inputs.clone().unwrap_or_default()
             } else {
@@ -63,9 +57,6 @@ pub(super) fn redacted(status: Status, secrets: &Secrets) -> Status {
     let message = secrets.hide(status.message().to_owned());
     match detail(&status) {
         _ if message == status.message() => status,
-        Some(Detail::InitFailed(detail)) => {
-            resource_init_failed(message.clone(), &ErrorResourceInitFailed { reasons: vec![message], ..detail })
-        }
         Some(Detail::MissingKeys(detail)) => {
             let keys =
                 Vec::from_iter(detail.missing_keys.into_iter().map(|key| (key.name, secrets.hide(key.description))));
@@ -74,7 +65,17 @@ pub(super) fn redacted(status: Status, secrets: &Secrets) -> Status {
                 keys.iter().map(|(name, description)| (name.as_str(), description.as_str())),
             )
         }
-        None => Status::new(status.code(), message),
+        Some(Detail::InitFailed(_)) | None => with_message(&status, message),
+    }
+}
+
+/// Replaces the message of a status, and keeps the state that a partial failure carries.
+pub(super) fn with_message(status: &Status, message: String) -> Status {
+    match detail(status) {
+        Some(Detail::InitFailed(detail)) => {
+            resource_init_failed(message.clone(), &ErrorResourceInitFailed { reasons: vec![message], ..detail })
+        }
+        Some(Detail::MissingKeys(_)) | None => Status::new(status.code(), message),
     }
 }
 
@@ -91,25 +92,6 @@ pub(super) fn all_secrets(fields: &[&Field]) -> Option<Secrets> {
     let maps: Result<Vec<_>, Status> =
         fields.iter().map(|field| decode::optional(field, decode::RECORDED, "malformed request")).collect();
     maps.ok().map(|maps| Secrets::of(&maps.into_iter().flatten().collect::<Vec<_>>()))
-}
-
-pub(super) fn truncate_status(status: Status) -> Status {
-    match status.message().len() > MAX_MESSAGE_BYTES && status.details().is_empty() {
-        true => Status::new(status.code(), truncate(status.message().to_owned())),
-        false => status,
-    }
-}
-
-/// Removes the middle of a message that is too long for a status.
-///
-/// The result fits, note included, so that `catch_panic` does not truncate it again and replace the count.
-pub(super) fn truncate(text: String) -> String {
-    if text.len() <= MAX_MESSAGE_BYTES {
-        return text;
-    }
-    let head = text.floor_char_boundary(MAX_MESSAGE_BYTES * 3 / 4 - MAX_NOTE_BYTES);
-    let tail = text.ceil_char_boundary(text.len() - MAX_MESSAGE_BYTES / 4);
-    format!("{} … ({} bytes omitted) … {}", &text[..head], tail - head, &text[tail..])
 }
 
 fn code(code: requests::Code) -> Code {
@@ -161,7 +143,7 @@ pub(super) fn identity(error: &IdentityError) -> Status {
 
 #[cfg(test)]
 mod tests {
-    use super::{MAX_MESSAGE_BYTES, all_secrets, truncate};
+    use super::all_secrets;
 
     #[test]
     fn secrets_are_all_known_or_none() {
@@ -174,19 +156,5 @@ mod tests {
         assert_eq!(hidden.as_deref(), Some("x [secret]"));
         assert!(all_secrets(&[&state, &Some(bytes::Bytes::from_static(b"\xff\xff"))]).is_none());
         assert!(all_secrets(&[&None, &None]).is_some());
-    }
-
-    #[test]
-    fn truncation_keeps_both_ends() {
-        assert_eq!(truncate("short".to_owned()), "short");
-        let text = truncate(format!("start {} end", "é".repeat(1_000_000)));
-        assert!(text.len() <= MAX_MESSAGE_BYTES, "{}", text.len());
-        assert!(text.starts_with("start ") && text.ends_with(" end") && text.contains("bytes omitted"), "{text}");
-    }
-
-    #[test]
-    fn truncated_message_is_not_truncated_again() {
-        let once = truncate("x".repeat(1_000_000));
-        assert_eq!(truncate(once.clone()), once);
     }
 }

@@ -16,7 +16,7 @@ use value::{Map, Unknown, Value};
 use super::configuration::ensure_configured;
 use super::olds;
 use crate::resources::Kind;
-use crate::rpc::{Field, Provider, decode, status};
+use crate::rpc::{Field, Provider, decode};
 
 /// The property that holds a resource's logical name.
 pub(super) const NAME: &str = "name";
@@ -76,7 +76,7 @@ impl Resource {
         // The lifecycle reports an identifier only if it is proven to belong to this request.
         let Some(Detail::InitFailed(partial)) = protocol::status::detail(&error) else { return Err(error) };
         let message = format!("{}\n{}", self.roll_back(&partial.id).await, error.message());
-        Err(Status::new(error.code(), status::truncate(message)))
+        Err(Status::new(error.code(), message))
     }
 
     /// Deletes the resource of a failed or abandoned Create, unless it existed before, and describes the outcome.
@@ -133,7 +133,7 @@ impl Resource {
 }
 
 pub(super) fn from_wire(properties: &Field) -> Result<Map, Status> {
-    decode::field(properties, decode::RECORDED, "malformed properties").map_err(status::truncate_status)
+    decode::field(properties, decode::RECORDED, "malformed properties")
 }
 
 pub(super) fn to_wire(properties: &Map) -> Field {
@@ -151,7 +151,7 @@ pub(super) fn reject_failures(subject: &str, failures: &[pb::CheckFailure]) -> R
     let reasons: Vec<_> = failures.iter().map(|failure| failure.reason.as_str()).collect();
     match reasons.is_empty() {
         true => Ok(()),
-        false => Err(Status::invalid_argument(status::truncate(format!("{subject}: {}", reasons.join("; "))))),
+        false => Err(Status::invalid_argument(format!("{subject}: {}", reasons.join("; ")))),
     }
 }
 

@@ -18,6 +18,7 @@ mod failed_updates;
 mod immutable_drift;
 mod interrupted;
 mod invalid_successors;
+mod long_errors;
 mod new_entries;
 mod omitted_drift;
 mod proofs;

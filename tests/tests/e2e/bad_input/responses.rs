@@ -49,15 +49,18 @@ async fn malformed_responses() {
         (
             "oversized message",
             Reply::Says(400, AWS_JSON, json!({"__type": "ValidationException", "message": long}).to_string()),
-            "mmm",
+            "printed this error separately",
         ),
     ] {
         let endpoint = Endpoint::start(reply).unwrap();
         let mut provider = configured(endpoint.url()).await;
         for (call, status) in Calls::of(BUCKET, "b").cloud_errors(&mut provider.client).await {
             // A well-formed service error proves that nothing changed.
-            let code = if what == "oversized message" { Code::InvalidArgument } else { Code::Unknown };
-            assert_rejected(&format!("{call}: {what}"), status, code, &["AWS::S3::Bucket", part]);
+            let (code, parts) = match what {
+                "oversized message" => (Code::InvalidArgument, vec![part]),
+                _ => (Code::Unknown, vec!["AWS::S3::Bucket", part]),
+            };
+            assert_rejected(&format!("{call}: {what}"), status, code, &parts);
         }
         assert!(endpoint.requests() <= 16, "{what}: {} requests", endpoint.requests());
         assert_alive(&mut provider).await;

@@ -76,6 +76,11 @@ impl Outcome {
         self.succeeds().writes(&[])
     }
 
+    /// Those that the provider has logged, then those of the calls.
+    pub fn errors(&self) -> &[String] {
+        &self.errors
+    }
+
     /// The rest of each word of the errors that has this prefix.
     pub fn words_after(&self, prefix: &str) -> Vec<String> {
         let words = self.errors.iter().flat_map(|error| error.split([' ', '\'']));

@@ -169,8 +169,11 @@ impl<'a> Run<'a> {
     /// Ends the run without the deletions, as the failure of a later resource does.
     pub fn stop(mut self) -> Outcome {
         self.processes.values().for_each(|process| process.end());
-        let warnings = self.stack.engine.take().into_iter().filter(|log| log.severity() == pb::LogSeverity::Warning);
-        self.outcome.warnings = warnings.map(|log| log.message).collect();
+        let logs = self.stack.engine.take();
+        let logged =
+            |severity| logs.iter().filter(move |log| log.severity() == severity).map(|log| log.message.clone());
+        self.outcome.warnings = logged(pb::LogSeverity::Warning).collect();
+        self.outcome.errors.splice(..0, logged(pb::LogSeverity::Error));
         self.outcome.writes = self.stack.cloud.take_writes();
         self.outcome.assert_advice_is_short();
         self.outcome
