@@ -13,8 +13,6 @@ use crate::withheld::{Earlier, Record};
 
 pub(super) const FILE: &str = "adoption.txt";
 const KEYS_TITLE: &str = "Config keys of inputs. The import and later conversions read these.";
-/// The most resources that one message names.
-const MAX_NAMED: usize = 10;
 
 /// What became of one resource.
 pub(super) struct Entry {
@@ -201,7 +199,5 @@ fn warn_omitted(entries: &[Entry], fate: &str, diagnostics: &mut Diagnostics) ->
 }
 
 fn names(entries: &[&Entry]) -> String {
-    let mut names: Vec<_> = entries.iter().take(MAX_NAMED).map(|entry| format!("`{}`", entry.name)).collect();
-    names.extend((entries.len() > MAX_NAMED).then(|| format!("{} more", entries.len() - MAX_NAMED)));
-    names.join(", ")
+    Vec::from_iter(entries.iter().map(|entry| format!("`{}`", entry.name))).join(", ")
 }

@@ -8,8 +8,6 @@ use serde::Serialize;
 use super::cause::Cause;
 use super::plan;
 
-const MAX_MESSAGE_LENGTH: usize = 400;
-
 #[derive(Debug, Clone, Serialize)]
 pub(super) struct Problem {
     pub subject: Subject,
@@ -60,10 +58,7 @@ impl Serialize for Subject {
 
 impl Problem {
     pub fn new(subject: Subject, cause: Cause, message: &str, actions: Vec<String>) -> Self {
-        let mut message = message.split_whitespace().collect::<Vec<_>>().join(" ");
-        if let Some((end, _)) = message.char_indices().nth(MAX_MESSAGE_LENGTH) {
-            message.replace_range(end.., "…");
-        }
+        let message = message.split_whitespace().collect::<Vec<_>>().join(" ");
         Self { subject, cause, message, requests: 1, actions }
     }
 
@@ -101,5 +96,17 @@ impl Problem {
             _ => "run again, or add its resources with `--resource TYPE=ID`",
         };
         if actions.is_empty() { step.to_owned() } else { format!("{step}; it needs {actions}") }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn long_message_keeps_the_command_at_its_end() {
+        let message = format!("{}run `aws sso login --profile production`", "the session has expired; ".repeat(20));
+        let problem = Problem::new(Subject::Stacks, Cause::Failed, &message, Vec::new());
+        assert!(problem.summary().ends_with(&message), "{}", problem.summary());
     }
 }

@@ -180,7 +180,7 @@ impl Discovery {
             let message = format!(
                 "another stack or owner also manages {}: {}",
                 count(shared.len(), "resource"),
-                examples(&shared)
+                shared.join(", ")
             );
             let help = "retain and remove them there, or a deletion in either stack deletes them for both";
             diagnostics.report(warning(None, message, help));

@@ -13,8 +13,6 @@ use crate::error::{Error, Result};
 use crate::report::engine_event::EngineEvent;
 use crate::{backend, environment};
 
-/// The maximum number of error diagnostics that the error of a run repeats.
-const MAX_ERRORS: usize = 10;
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 impl Engine<'_> {
@@ -69,7 +67,6 @@ impl Engine<'_> {
                 for (severity, messages) in [("error", &mut errors), ("info#err", &mut plugin_stderr)] {
                     if let Some(diagnostic) = &event.diagnostic
                         && diagnostic.severity == severity
-                        && messages.len() < MAX_ERRORS
                     {
                         messages.push(diagnostic.text());
                     }

@@ -69,6 +69,17 @@ mod slow {
     }
 
     #[test]
+    fn plan_reports_every_error_whole() {
+        let group = |index| {
+            let props = json!([{"key": "log_group_class", "value": format!("misspelled-{index}-value")}]);
+            json!({"name": format!("logs{index}"), "type_path": ["aws", "logs", "LogGroup"], "props": props})
+        };
+        let ubx = Ubx::start(&json!({"stack_name": "s", "resources": Vec::from_iter((0..12).map(group))})).unwrap();
+        let error = ubx.run(&["plan", IR_FILE]).unwrap_err().to_string();
+        (0..12).for_each(|index| assert_contains(&error, &[&format!("misspelled-{index}-value")]));
+    }
+
+    #[test]
     fn example_runs_in_both_runtimes() {
         let all = |operation| ["private", "public", "vpc", "web"].map(|name| format!("{name} {operation} complete"));
         for runtime in ["yaml", "python"] {

@@ -7,13 +7,12 @@ use metadata::view::{Properties, Resource, Type};
 use crate::cloud::message_patterns::BOILERPLATE;
 use crate::model::resource_type::is_extension;
 
-pub(super) const MAX_LISTED: usize = 5;
 /// Generous: AWS messages have at most 2,048 characters.
 const MAX_SEARCHED_BYTES: usize = 16 * 1024;
 
 const POINTER_PREFIXES: [&str; 2] = ["#/", "/properties/"];
 
-/// Returns up to [`MAX_LISTED`] distinct properties that a message mentions, as Pulumi paths.
+/// Returns the distinct properties that a message mentions, as Pulumi paths.
 pub(super) fn properties(resource: Resource, message: &str) -> Vec<String> {
     let message = &message[..message.floor_char_boundary(MAX_SEARCHED_BYTES)];
     let mut found: Vec<String> = Vec::new();
@@ -47,7 +46,6 @@ pub(super) fn properties(resource: Resource, message: &str) -> Vec<String> {
         }
     }
 
-    found.truncate(MAX_LISTED);
     found
 }
 

@@ -92,8 +92,7 @@ impl<'a> Attempt<'a> {
             return or_replace(cannot_be_changed(&unchangeable));
         }
 
-        let (mut causes, evidence) = self.causes(message, is_not_updatable);
-        causes.truncate(mentions::MAX_LISTED);
+        let (causes, evidence) = self.causes(message, is_not_updatable);
         let causes = causes.join(", ");
         if is_not_updatable && !causes.is_empty() && evidence != Evidence::None {
             return or_replace(format!(
@@ -116,7 +115,7 @@ impl<'a> Attempt<'a> {
     }
 
     fn edit_in_aws(self, unwritten: &[String]) -> Option<Advice> {
-        let paths = unwritten.iter().take(mentions::MAX_LISTED).map(|path| mentions::as_input(self.resource, path));
+        let paths = unwritten.iter().map(|path| mentions::as_input(self.resource, path));
         (!unwritten.is_empty()).then(|| {
             Topic::SERVICE_ERROR.step(format!(
                 "the message names {}, which AWS has but the program does not set.\n  \

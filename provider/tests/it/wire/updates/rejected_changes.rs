@@ -24,3 +24,13 @@ async fn new_shards_get_advice_that_keeps_the_cache() {
     let other = Edit::new("elasticache:ReplicationGroup", &old, json!({"snapshotRetentionLimit": 3}), &json!({}));
     assert_eq!(other.warnings(), "");
 }
+
+#[tokio::test]
+async fn advice_names_every_change_that_aws_has_rejected() {
+    let change = json!({"delaySeconds": 1, "visibilityTimeout": 1, "maximumMessageSize": 2048, "kmsMasterKeyId": "k",
+        "messageRetentionPeriod": 60, "receiveMessageWaitTimeSeconds": 1, "kmsDataKeyReusePeriodSeconds": 60});
+    let names = Vec::from_iter(change.as_object().unwrap().keys().cloned());
+    let edit = Edit::new("sqs:Queue", &json!({}), change, &json!({}));
+    let step = edit.next_step("NotUpdatable", &format!("{} cannot be updated", names.join(", "))).await;
+    assert!(names.iter().all(|name| step.contains(name)), "{step}");
+}

@@ -127,8 +127,8 @@ fn collect<'s>(object: &Instance<'_>, node: Node<'s>, prefix: &str, facts: &mut 
                     continue;
                 }
                 Shape::Items(items) => {
-                    let items = Vec::from_iter(items.iter().take(MAX_FACTS).map(scalars::shown));
-                    Some(format!("[{}]", items.join(", ")))
+                    let shown = Vec::from_iter(items.iter().take(MAX_FACTS).map(scalars::shown));
+                    Some(format!("[{}{}]", shown.join(", "), if items.len() > MAX_FACTS { ", …" } else { "" }))
                 }
                 _ => Some(scalars::shown(member)),
             },
