@@ -294,7 +294,6 @@ mod slow {
         sandbox.set_env("AWS_CONFIG_FILE", profiles.to_str().unwrap());
         sandbox.set_env("AWS_REGION", "");
         sandbox.set_env("AWS_DEFAULT_REGION", "");
-        sandbox.configure("aws:region", "eu-west-1", false).unwrap();
         let warnings = |command: &str, variable: Option<(&str, &str)>| {
             let mut command = sandbox.command(&[command, "--yes", "--skip-preview", "--diff"]).unwrap();
             output(command.envs(variable), 0).matches(WARNING).count()

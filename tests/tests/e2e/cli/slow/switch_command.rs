@@ -225,7 +225,8 @@ fn doctor_needs_a_region_only_for_the_default_provider() {
 #[test]
 fn doctor_warns_if_only_the_classic_provider_has_the_profile_or_the_region() {
     let mut project = Project::new();
-    let profiles = project.write_to_home("profiles", "[prod]\naws_access_key_id = a\naws_secret_access_key = b\n");
+    let profiles =
+        project.write_to_home("profiles", "[prod]\naws_access_key_id = 111122223333\naws_secret_access_key = b\n");
     project.sandbox.set_env("AWS_SHARED_CREDENTIALS_FILE", profiles.to_str().unwrap());
     project.sandbox.configure("aws:profile", "prod", false).unwrap();
     project.sandbox.configure("aws:region", "us-west-2", true).unwrap();
