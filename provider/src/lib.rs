@@ -11,6 +11,7 @@
 //! | `list` | List, a page at a time |
 //! | `resources`, `functions` | the hand-written resources; Invoke |
 //! | `stack` | rules across the resources, providers and runs of a stack: regions, accounts, imports, reverts, deletion and emptying |
+//! | `classic_settings` | whether the stack's `aws:*` settings select another account or region |
 //! | `adopted` | the state of a resource that the converter takes over from a CloudFormation stack or a discovery |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
 //! | `published_sdk` | the schema and the imported inputs for programs on a published SDK |
@@ -19,6 +20,7 @@
 
 pub mod adopted;
 pub mod catalog;
+mod classic_settings;
 pub mod cli;
 mod functions;
 mod list;

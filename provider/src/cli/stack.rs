@@ -15,6 +15,7 @@ use value::Map;
 
 use super::engine;
 use super::state::State;
+use crate::classic_settings;
 
 /// The limit for each command. The export of a large stack from a remote backend can take minutes.
 const TIMEOUT: Duration = Duration::from_secs(300);
@@ -32,8 +33,8 @@ pub(super) struct Stack {
 pub(super) struct Settings {
     /// `aws-native:*`, as the `args` of Configure.
     pub(super) own: Map,
-    /// `aws:*`, which only the classic provider reads.
-    pub(super) classic: BTreeMap<String, String>,
+    /// `aws:*`, which only the classic provider reads, and the keys of `own`.
+    pub(super) classic: classic_settings::Settings,
 }
 
 /// One entry of `pulumi config --json`.
@@ -150,12 +151,11 @@ async fn settings(name: Option<&str>) -> Result<Settings> {
             (Some(("aws-native", key)), Some(value)) => {
                 settings.own.insert(key.to_owned(), secret_if(secret, value.into()));
             }
-            (Some(("aws", key)), Some(value)) => {
-                settings.classic.insert(key.to_owned(), value);
-            }
+            (Some(("aws", key)), Some(value)) => settings.classic.set_classic(key, value.into(), secret),
             _ => {}
         }
     }
+    settings.classic.set_own(&settings.own);
     Ok(settings)
 }
 

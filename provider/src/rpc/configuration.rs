@@ -140,6 +140,7 @@ impl Provider {
             request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
         let run = self.run();
         run.former_regions.add(args, true);
+        run.new_resources.configure(urn.as_ref(), args);
         let _configuring = run.configured.configuring.lock().await;
         match run.configured.get() {
             None => {

@@ -35,6 +35,7 @@ mod inflight;
 mod list;
 mod long_errors;
 pub mod lumi;
+mod new_resources;
 mod notices;
 mod parameterize;
 mod questions;

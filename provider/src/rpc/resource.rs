@@ -93,6 +93,7 @@ impl Provider {
         let kind = self.kind(urn.type_token(), "Resource")?;
         configured.records.steps.with(&request.urn, Step::started);
         run.unimported.check_create(&urn).map_err(|failure| status::failure(failure, &None, &[]))?;
+        self.admit_create(&run, &configured, &urn).await?;
 
         let mut create = CreateRequest {
             urn: urn.clone(),

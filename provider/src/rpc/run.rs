@@ -12,6 +12,7 @@ use tokio::net::TcpStream;
 use tokio_util::sync::CancellationToken;
 use value::Urn;
 
+use super::new_resources::NewResources;
 use super::questions::Questions;
 use super::{Provider, configured};
 use crate::functions::SecretResults;
@@ -39,6 +40,7 @@ pub(super) struct Run {
     pub(super) known_ids: KnownIds,
     pub(super) list_sessions: Sessions,
     pub(super) unimported: Unimported,
+    pub(super) new_resources: NewResources,
     pub(super) questions: Questions,
     pub(super) secret_results: SecretResults,
     /// Set by Attach: this process then stands for every plugin instance that the engine needs.

@@ -51,6 +51,7 @@ topics! {
     INVALID_SUCCESSOR = 232,
     GUESSED_SECRET = 233,
     UNLISTED_ITEM = 234,
+    CLASSIC_SETTINGS = 235,
 }
 
 impl fmt::Display for Topic {

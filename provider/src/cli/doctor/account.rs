@@ -5,7 +5,7 @@ use std::io::Write;
 use std::sync::{Arc, OnceLock};
 
 use anyhow::{Result, anyhow, bail, ensure};
-use aws::config::{self, Configuration, region};
+use aws::config::{self, Configuration};
 use aws::http::guard;
 use aws::identity::{self, Resolver, Session};
 use aws_sdk_cloudcontrol::error::ProvideErrorMetadata;
@@ -13,6 +13,7 @@ use lifecycle::diagnostics::commands::{Argument, Pulumi};
 
 use super::report::Report;
 use super::{INVALID_SETTINGS, UNREAD_SETTINGS};
+use crate::classic_settings::InEffect;
 use crate::cli::stack::{Settings, Stack};
 use crate::cli::state::State;
 use crate::cli::variable;
@@ -53,13 +54,6 @@ async fn check_connection(stack: Option<&Stack>, report: &mut Report<impl Write>
     let mut warnings = config::warnings(settings);
     let connected = identity::connect(&configuration, &variable, &mut warnings);
 
-    let classic = |key: &str| classic.get(key).filter(|value| !value.is_empty() && !is_explicit);
-    if classic("profile").is_some_and(|profile| !resolver.uses_profile(&configuration, profile)) {
-        warnings.push(only_classic("profile", "other credentials, which may be those of another account"));
-    }
-    if classic("region").zip(connected.as_ref().ok()).is_some_and(|(name, ours)| !region::is_same(name, &ours.region)) {
-        warnings.push(only_classic("region", "another region"));
-    }
     warnings.iter().for_each(|warning| report.line("warning", warning));
 
     let session = match connected {
@@ -81,6 +75,15 @@ async fn check_connection(stack: Option<&Stack>, report: &mut Report<impl Write>
     let account = check_account(&session, &configuration).await;
     let has_account = account.is_ok();
     report.check("account", account);
+    let in_effect = InEffect {
+        configuration: &configuration,
+        session: &session,
+        account: session.known_account(),
+        variables: variable,
+    };
+    if !is_explicit && let Some(mismatch) = classic.compare(in_effect).await {
+        report.line("warning", &mismatch.message(pulumi));
+    }
     match check_endpoint(&session).await.transpose() {
         Some(result) => report.check("endpoint", result),
         None if has_account => {
@@ -89,14 +92,6 @@ async fn check_connection(stack: Option<&Stack>, report: &mut Report<impl Write>
         None => report.omit(&["endpoint"], "no request can be sent until the check of the account passes"),
     }
     Ok(())
-}
-
-/// The warning for a setting that only the classic provider has. Its value may be secret.
-fn only_classic(key: &str, difference: &str) -> String {
-    format!(
-        "the stack sets `aws:{key}`, but no `aws:*` setting applies to this provider, so it uses {difference}.\n\
-         If that is not intended, set `aws-native:{key}` to the same value. Resources that are already deployed do not move."
-    )
 }
 
 /// The error for a part of a role or of `endpoints` that was set without `--path`. A deployment only warns about it.

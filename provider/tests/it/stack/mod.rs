@@ -5,6 +5,7 @@
 mod accounts;
 mod candidates;
 mod claims;
+mod classic_settings;
 mod commands;
 mod commands_of_the_cli;
 mod consents;

@@ -1,4 +1,4 @@
-//! Describes the selected credential source for `doctor`, without any of its secrets.
+//! Describes the selected credential source for `doctor` and for comparisons, without any of its secrets.
 
 use super::Resolver;
 use crate::config::{Configuration, Credentials};
@@ -10,6 +10,22 @@ impl Resolver<'_> {
         matches!(configuration.credentials, Credentials::Profile(_) | Credentials::Default)
             && self.environment_source(&mut Vec::new()).is_none()
             && self.profile_name() == name
+    }
+
+    /// Whether the selected profile exists and has credentials, which one with only a region does not.
+    pub(crate) fn has_profile_credentials(&self, credentials: &Credentials) -> bool {
+        self.chain(credentials, &mut Vec::new()).is_ok_and(|chain| match chain.source {
+            Source::Invalid(_) => false,
+            Source::Container(_) | Source::Instance(_) => !chain.roles.is_empty(),
+            _ => true,
+        })
+    }
+
+    /// The account of the selected profile's role or SSO session.
+    pub(crate) fn stated_account(&self) -> Option<String> {
+        let profile = self.profile()?;
+        let of_role = profile.get("role_arn").and_then(|arn| arn.split(':').nth(4));
+        of_role.or(profile.get("sso_account_id")).map(str::to_owned)
     }
 
     /// The source, where it is defined, and the roles that are assumed with it.

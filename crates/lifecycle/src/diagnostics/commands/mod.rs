@@ -158,6 +158,13 @@ impl<'a> Pulumi<'a> {
         self.command("config set", &format!("{flags}{} {value}", shell_quote(key)))
     }
 
+    /// Gives `key` the value of `source`, which appears neither in the message nor among a process's arguments.
+    pub fn copy_config(self, source: &str, key: &str, is_secret: bool) -> String {
+        let flag = if is_secret { "--secret" } else { "--plaintext" };
+        let set = self.command("config set", &format!("{flag} {}", shell_quote(key)));
+        format!("{} | {set}", self.command("config get", &shell_quote(source)))
+    }
+
     pub fn remove_config(self, key: &str) -> String {
         self.command("config rm", &shell_quote(key))
     }

@@ -103,7 +103,7 @@ impl Cloud {
         self.server.count(operation)
     }
 
-    pub(super) fn url(&self) -> &str {
+    pub fn url(&self) -> &str {
         &self.server.url
     }
 

@@ -80,6 +80,8 @@ pub struct Settings {
     pub is_temporary_folder_writable: bool,
     /// The id of the program's provider resource. The engine assigns a UUID.
     pub provider: String,
+    /// Its name, which shows whether it is a default provider.
+    pub provider_name: &'static str,
 }
 
 pub struct Stack {
@@ -106,6 +108,7 @@ impl Stack {
                 journal: Journal::On,
                 is_temporary_folder_writable: true,
                 provider: uuid::Uuid::new_v4().to_string(),
+                provider_name: "default",
             },
             state: Vec::new(),
             cloud: runtime.block_on(Cloud::start()),

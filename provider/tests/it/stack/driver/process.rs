@@ -75,7 +75,7 @@ impl Process {
         json_patch::merge(&mut args, &settings.config);
         let request = pb::ConfigureRequest {
             id: Some(id.to_owned()),
-            urn: Some("urn:pulumi:dev::stacks::pulumi:providers:aws-native::default".to_owned()),
+            urn: Some(format!("urn:pulumi:dev::stacks::pulumi:providers:aws-native::{}", settings.provider_name)),
             args: encode(&props(args)),
             accept_secrets: true,
             ..Default::default()
