@@ -1300,13 +1300,14 @@ kept:
     source: S3 API reference, PutPublicAccessBlock
     evidence: inferred
 
-# Top-level versions and sizes that AWS never lowers. A refresh keeps the program's value if AWS has a higher one, and
-# warns. A wrong row leaves that drift unrepaired.
+# Top-level versions and sizes that seldom can be lowered. A refresh keeps the program's value if AWS has a higher one,
+# and warns. A wrong row leaves that drift unrepaired.
 growing:
   - type: AWS::EC2::Volume
     paths: [Size]
     source: EC2 API reference, ModifyVolume
     evidence: inferred
+  # EKS can go back one version within seven days. To send that, deploy the new version and then the old one.
   - type: AWS::EKS::Cluster
     paths: [Version]
     source: EKS API reference, UpdateClusterVersion

@@ -1,4 +1,4 @@
-//! Keeps a version or a size that has been raised in AWS out of the inputs, because no update can lower it again.
+//! Keeps a version or a size that has been raised in AWS out of the inputs, because an update can seldom lower it.
 //!
 //! For example, RDS upgrades a database from 16.3 to 16.10. If a refresh stored that, every later update would ask for
 //! 16.3 and fail.

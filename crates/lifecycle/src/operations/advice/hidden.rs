@@ -137,7 +137,7 @@ pub(in crate::operations) fn immutable_drift(resource: Resource, paths: &[String
     if !grown.is_empty() {
         warnings.push(format!(
             "{} has been raised in AWS and now differs from the program.\n  \
-             AWS never lowers it, so updates keep the new value.\n  \
+             Updates keep the new value.\n  \
              next step: copy it from the resource's outputs into the program.",
             grown.join(", ")
         ));

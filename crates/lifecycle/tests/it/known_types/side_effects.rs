@@ -38,7 +38,7 @@ async fn raised_version_or_size_is_reported_and_blocks_no_deployment() {
         let program = json!({name: own});
         let mut deployment = Deployment::deployed(token, &program).await;
         deployment.set(&format!("/{cfn_name}"), higher.clone());
-        deployment.next_run().refresh().await.assert_warning(&[name, "has been raised in AWS"]);
+        deployment.next_run().refresh().await.assert_warning(&[name, "has been raised in AWS", "Updates keep the"]);
         assert_eq!(deployment.plan(&program), NOTHING);
         deployment.up(&tagged(&program)).await;
         assert_eq!(deployment.model()[cfn_name], higher);
