@@ -150,7 +150,7 @@ impl Stack<'_> {
 /// The sentence that distinguishes a resource from a recent namesake. A young one can hold data too, so it judges nothing.
 pub(crate) fn age(since: f64) -> Option<String> {
     let time = DateTime::from_secs_f64((since / 1000.0).floor()).fmt(Format::DateTime).ok()?;
-    Some(format!("The stack created, imported or took it back at {time}."))
+    Some(format!("It entered the stack at {time}."))
 }
 
 pub(crate) fn no_snapshot(advice: &str) -> String {

@@ -39,7 +39,7 @@ HEADERS = {
     "x-amz-date": re.compile(r"^\d{8}T\d{6}Z$"),
 }
 TIMES = ("__created", "__since")
-EARLIER_TIME = re.compile(r"(?:(?<=was interrupted at )|(?<=took it back at ))\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
+EARLIER_TIME = re.compile(r"(?:(?<=was interrupted at )|(?<=entered the stack at ))\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
 CONSENT_DIGEST = re.compile(r"(?<=@)[0-9a-f]{16}(?=' --stack )")
 CONTINUATION_TOKEN = re.compile("[0-9a-f]{32}")
 # The provider retries for a time, with random pauses. So the number of retries varies, but is above `MAX_REPEATS`.

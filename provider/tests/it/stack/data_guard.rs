@@ -168,17 +168,17 @@ fn refusal_tells_an_original_from_its_empty_copy_by_their_times() {
     let unnamed = table("").with("tableName", json!(null));
     let mut stack = Stack::deployed(&unnamed);
     stack.state[0].outputs.insert("__since".to_owned(), 1_700_000_000_500.0.into());
-    let original = "The stack created, imported or took it back at 2023-11-14T22:13:20Z.";
+    let original = "It entered the stack at 2023-11-14T22:13:20Z.";
     stack.refresh().succeeds().reports_drift(&[]);
     stack.up(&unnamed.clone().named("renamed")).fails_with(&[original, "an alias no longer helps"]);
-    stack.up(&unnamed).fails_with(&["took it back at 20"]).never_mentions(original);
+    stack.up(&unnamed).fails_with(&["entered the stack at 20"]).never_mentions(original);
     stack.preview(&table("orders")).fails_with(&["would replace", original]);
 
-    Stack::deployed(&table("orders")).preview(&table("orders-v2")).fails_with(&["took it back at 20"]);
+    Stack::deployed(&table("orders")).preview(&table("orders-v2")).fails_with(&["entered the stack at 20"]);
 
     // The Go provider records no time.
     stack.state[0].outputs.remove("__since");
-    stack.preview(&table("orders")).fails_with(&[LOSES_DATA]).never_mentions("took it back");
+    stack.preview(&table("orders")).fails_with(&[LOSES_DATA]).never_mentions("entered the stack");
 }
 
 #[test]

@@ -187,9 +187,10 @@ fn resource_without_a_class_fails_only_under_strict_until_it_is_listed() {
     stack.check(&["extra"]);
 }
 
-/// The path and the content of each file below a folder.
+/// The path and the content of each file below a folder, apart from the logs that every command of the CLI writes.
 fn files(folder: &std::path::Path) -> Vec<(PathBuf, Vec<u8>)> {
     let mut paths = Vec::from_iter(fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()));
+    paths.retain(|path| !path.ends_with("home/logs"));
     paths.sort();
     let read = |path: PathBuf| if path.is_dir() { files(&path) } else { vec![(path.clone(), fs::read(path).unwrap())] };
     paths.into_iter().flat_map(read).collect()
