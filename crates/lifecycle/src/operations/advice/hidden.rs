@@ -78,7 +78,7 @@ pub(in crate::operations) fn guessed_secrets(paths: &[String]) -> String {
 }
 
 /// The error of an update that would remove entries which no plan has shown.
-pub(in crate::operations) fn blocking<'a>(lists: &[Entries], refresh: impl Into<RefreshStep<'a>>) -> String {
+pub(in crate::operations) fn blocking(lists: &[Entries], refresh: RefreshStep<'_>) -> String {
     format!(
         "updating resource: nothing was changed, because the update would remove items that the plan did not show, \
          {}.\n  \
@@ -86,7 +86,7 @@ pub(in crate::operations) fn blocking<'a>(lists: &[Entries], refresh: impl Into<
          next step: add each item to the program or delete it in AWS, then run `pulumi up` again.\n  \
          {}{}",
         lists.iter().map(describe).collect::<Vec<_>>().join(" and "),
-        refresh.into().after("Or let Pulumi remove them"),
+        refresh.after("Or let Pulumi remove them"),
         Topic::UNPLANNED_REMOVAL
     )
 }
@@ -97,12 +97,6 @@ pub(in crate::operations) struct RefreshStep<'a> {
     pub(in crate::operations) urn: &'a Urn,
     /// The paths of the other changes that it would revert. With any, there is no command to paste.
     pub(in crate::operations) reverted: &'a [String],
-}
-
-impl<'a> From<&'a Urn> for RefreshStep<'a> {
-    fn from(urn: &'a Urn) -> Self {
-        Self { urn, reverted: &[] }
-    }
 }
 
 impl RefreshStep<'_> {

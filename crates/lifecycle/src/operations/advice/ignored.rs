@@ -62,13 +62,13 @@ pub(in crate::operations) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec
 }
 
 /// The error of an update that might reset an ignored value.
-pub(in crate::operations) fn blocking<'a>(lists: &[String], refresh: impl Into<RefreshStep<'a>>) -> String {
+pub(in crate::operations) fn blocking(lists: &[String], refresh: RefreshStep<'_>) -> String {
     format!(
         "updating resource: nothing was changed, because the update could overwrite an ignored value in {}.\n  \
          A value under `ignoreChanges` has changed in AWS, and its list item matches none in the program.\n  \
          next step: {}",
         lists.join(", "),
-        refresh.into().after("deploy with the values that AWS has now")
+        refresh.after("deploy with the values that AWS has now")
     )
 }
 

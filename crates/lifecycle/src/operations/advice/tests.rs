@@ -234,7 +234,8 @@ fn urn_with_a_wildcard_is_never_a_target() {
     let urn = Urn::new("dev", "test", None, role.token(), "*").unwrap();
     let (inputs, model) = (Map::from([("path".to_owned(), "/team/".into())]), serde_json::json!({}));
     let half_created = beyond_update::unapplied_create_only(role, &urn, &inputs, Some(&model));
-    for message in [half_created.unwrap(), hidden::blocking(&[], &urn), ignored::blocking(&[], &urn)] {
+    let refresh = hidden::RefreshStep { urn: &urn, reverted: &[] };
+    for message in [half_created.unwrap(), hidden::blocking(&[], refresh), ignored::blocking(&[], refresh)] {
         assert!(message.contains("Avoid `--target`") && !message.contains(urn.as_str()), "{message}");
     }
 }
