@@ -32,6 +32,8 @@ pub(super) struct Loss {
     pub(super) urn: Urn,
     pub(super) record: Record,
     pub(super) cause: Cause,
+    /// Its id, or its logical name if the id may be made of a secret input.
+    pub(super) label: String,
     /// The entry of `allowDataLossOnce` that allows it.
     pub(super) key: String,
     pub(super) digests: Vec<String>,
@@ -167,8 +169,10 @@ impl<'a> Judge<'a> {
         };
         // A consent withdraws the earlier one of its key, so two records that go in one run need two keys.
         let shares_urn = deletion.is_old && self.deleted.get(deletion.urn) > Some(&1);
+        let has_secret = inputs.values().any(|input| input.any(&Value::is_secret));
         findings.losses.push(Loss {
             key: consent::key(&urn) + if shares_urn { &own } else { "" },
+            label: if has_secret { urn.name() } else { &record.id }.to_owned(),
             is_exemptible: settings.follows_stack && !self.names.contains(urn.name()),
             urn,
             record: Record { since: record.since.or(state.since()), ..record },

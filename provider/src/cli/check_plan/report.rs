@@ -39,15 +39,18 @@ pub(super) fn format(findings: &Findings, stack: Option<&str>, is_strict: bool) 
              A stack's own `allowDataLoss` hides that list, so add the names there too.",
             serde_json::json!(names)
         ));
+        if !losses.iter().all(|loss| loss.is_exemptible) {
+            lines.push("The losses that the list omits still need their commands.".to_owned());
+        }
     }
     lines.join("\n") + "\n"
 }
 
-fn describe(Loss { urn, record, cause, .. }: &Loss) -> String {
+fn describe(Loss { urn, record, cause, label, .. }: &Loss) -> String {
     let cause = match cause {
-        Cause::Removed => "The program no longer declares it.",
-        Cause::Replaced => "The plan replaces it.",
-        Cause::ReplacedEarlier => "An earlier run replaced it, and this one deletes the old resource.",
+        Cause::Removed => format!("The program no longer declares {label}."),
+        Cause::Replaced => format!("The plan replaces {label}."),
+        Cause::ReplacedEarlier => format!("An earlier run replaced {label}, and this one deletes it."),
     };
     let facts = [record.since.and_then(data_loss::age), record.missing_snapshot.map(data_loss::no_snapshot)];
     let facts: String = facts.into_iter().flatten().flat_map(|fact| [" ".to_owned(), fact]).collect();
@@ -57,8 +60,9 @@ fn describe(Loss { urn, record, cause, .. }: &Loss) -> String {
 fn how_to_keep(cause: Cause, pulumi: Pulumi<'_>) -> String {
     match cause {
         Cause::Removed => format!(
-            "To keep a removed resource, restore its declaration, with `aliases` if you have renamed it. If AWS no \
-             longer has it, run `{}`.",
+            "To keep a removed resource, restore its declaration. If AWS no longer has it, run `{}`.\n\
+             A rename needs `aliases`. If a failed run has already created the new resource, an alias no longer helps: \
+             restore the old name, consent to the loss of the new resource, deploy, and only then rename.",
             pulumi.refresh()
         ),
         Cause::Replaced => {
@@ -70,8 +74,7 @@ fn how_to_keep(cause: Cause, pulumi: Pulumi<'_>) -> String {
     }
 }
 
-/// An id can be made of a secret input, and only the digests are compared, so the label is the logical name.
-fn command(Loss { urn, key, digests, .. }: &Loss, pulumi: Pulumi<'_>) -> String {
-    let value = consent::format(urn.name(), &Vec::from_iter(digests.iter().map(String::as_str)));
+fn command(Loss { label, key, digests, .. }: &Loss, pulumi: Pulumi<'_>) -> String {
+    let value = consent::format(label, &Vec::from_iter(digests.iter().map(String::as_str)));
     pulumi.set_config(&["--path"], &format!("{PACKAGE}:{}.{key}", consent::SETTING), Argument::Known(&value))
 }

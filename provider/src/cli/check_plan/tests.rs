@@ -122,8 +122,8 @@ fn records_of_one_urn_get_consents_that_do_not_withdraw_each_other() {
 }
 
 #[test]
-fn names_stay_text_and_no_id_is_printed() {
-    let queue = state(QUEUE, "it's $(a) \"b\"", &json!({"id": "hidden"}));
+fn names_stay_text_and_no_id_of_a_secret_is_printed() {
+    let queue = state(QUEUE, "it's $(a) \"b\"", &json!({"id": "hidden", "inputs": {"queueName": "[secret]"}}));
     let text = printed(&[step("delete", &queue)], &[], &json!({"allowDataLoss": r#"["other"]"#}));
     assert!(text.contains(r#" 'it'\''s $(a) "b"@"#) && !text.contains("hidden"), "{text}");
     assert!(text.contains(r#"{value: ["it's $(a) \"b\"","other"]}"#), "{text}");

@@ -214,7 +214,10 @@ fn one_run_lists_every_replacement_and_removal_and_changes_no_file() {
 
     let before = files(stack.0.sandbox.program().parent().unwrap());
     let printed = stack.check_plan(&["--stack", "dev"], 1);
-    assert_contains(&printed, &["::a\n", "::b\n", "::c\n", "::orders\n", "4 consents are missing"]);
+    assert_contains(
+        &printed,
+        &["The plan replaces old-a.", "::a\n", "::b\n", "::c\n", "::orders\n", "4 consents are missing"],
+    );
     assert!(files(stack.0.sandbox.program().parent().unwrap()) == before);
 
     let mut up = stack.0.sandbox.process("pulumi".as_ref()).unwrap();
