@@ -9,7 +9,7 @@ use protocol::plugin::{self, GrpcService, Plugin};
 use protocol::schema::WithSchema;
 use provider::catalog::Catalog;
 use provider::cli::{self, PROGRAM};
-use provider::process::parent::Command;
+use provider::process::parent::Parent;
 use provider::rpc::{InFlight, Provider, install_panic_hook};
 
 /// Property values need many small allocations; mimalloc takes less than half the instructions of the system allocator.
@@ -56,10 +56,10 @@ fn finish_run() {
 /// Builds the service. The port is announced afterwards, so this must not do I/O or decode the embedded data.
 fn start(plugin: Plugin) -> impl GrpcService {
     // The engine passes no address to a plugin to which it attaches, so that one's parent may be any program.
-    let command = if plugin.arguments.engine.is_some() { Command::of_parent } else { || Command::Other };
+    let parent = if plugin.arguments.engine.is_some() { Parent::CLI } else { Parent::UNKNOWN };
     // Unlike `current_exe`, the first argument keeps the cache directory of a linked plugin.
     let provider = new_provider(plugin).started_as(std::env::args_os().next().unwrap_or_default().as_ref());
-    let provider = provider.started_by(command);
+    let provider = provider.started_by(parent);
     let schema = provider.schema_source();
     WithSchema::new(plugin::resource_provider(provider), schema)
 }

@@ -5,6 +5,8 @@
 
 use std::ffi::OsString;
 
+use value::Urn;
+
 /// The CLI's global flags that take no value. Any other flag before the command takes one.
 const SWITCHES: [&str; 8] = [
     "--disable-integrity-checking",
@@ -16,6 +18,22 @@ const SWITCHES: [&str; 8] = [
     "--logtostderr",
     "--non-interactive",
 ];
+
+/// What the plugin can learn about its parent. Each function is called only if a decision depends on it.
+#[derive(Clone, Copy)]
+pub struct Parent {
+    pub command: fn() -> Command,
+    /// Whether a flag forces the replacement of this resource, whose calls are then those of a new one.
+    pub replaces: fn(&Urn) -> bool,
+}
+
+impl Parent {
+    pub const CLI: Self = Self {
+        command: || Command::parse(&parent_arguments().unwrap_or_default()),
+        replaces: |urn| replaces(&parent_arguments().unwrap_or_default(), urn),
+    };
+    pub const UNKNOWN: Self = Self { command: || Command::Other, replaces: |_| false };
+}
 
 /// The commands that change a decision.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,11 +47,6 @@ pub enum Command {
 }
 
 impl Command {
-    /// Reads the arguments of this process's parent.
-    pub fn of_parent() -> Self {
-        Self::parse(&parent_arguments().unwrap_or_default())
-    }
-
     /// Finds the command as the CLI does. The first argument is the program.
     fn parse(arguments: &[OsString]) -> Self {
         let mut arguments = arguments.iter().skip(1).map(|argument| argument.to_string_lossy());
@@ -52,6 +65,14 @@ impl Command {
         }
         Self::Other
     }
+}
+
+/// A URN with a wildcard does not count, because it may also match a new resource.
+fn replaces(arguments: &[OsString], urn: &Urn) -> bool {
+    ["--replace", "--target-replace"].into_iter().any(|flag| {
+        let joined = format!("{flag}={}", urn.as_str());
+        arguments.iter().any(|it| *it == *joined) || arguments.windows(2).any(|pair| pair == [flag, urn.as_str()])
+    })
 }
 
 #[cfg(target_os = "linux")]
@@ -102,6 +123,21 @@ mod tests {
             ("", Command::Other),
         ] {
             assert_eq!(Command::parse(&Vec::from_iter(line.split(' ').map(OsString::from))), expected, "{line}");
+        }
+    }
+
+    #[test]
+    fn only_a_flag_that_names_the_resource_forces_its_replacement() {
+        let urn = Urn::new("dev", "shop", None, "aws-native:sqs:Queue", "orders").unwrap();
+        for (flags, expected) in [
+            ("--replace URN", true),
+            ("--replace=URN", true),
+            ("--replace other --target-replace URN", true),
+            ("--target URN --replace other", false),
+            ("--replace URN-2", false),
+        ] {
+            let line = format!("pulumi up {}", flags.replace("URN", urn.as_str()));
+            assert_eq!(replaces(&Vec::from_iter(line.split(' ').map(OsString::from)), &urn), expected, "{line}");
         }
     }
 

@@ -210,7 +210,7 @@ impl Provider {
         Ok(Configured {
             configuration,
             frontend: Frontend::detect(&self.variables),
-            command: LazyLock::new(self.command),
+            command: LazyLock::new(self.parent.command),
             is_plan_check_requested: (self.variables)(plan_check::VARIABLE).is_some(),
             account: OnceCell::new_with(session.known_account().map(|account| Some(account.to_owned()))),
             session,

@@ -16,7 +16,7 @@ use tokio_util::sync::CancellationToken;
 use tonic::Status;
 
 use crate::catalog::Catalog;
-use crate::process::parent::Command;
+use crate::process::parent::Parent;
 use crate::published_sdk;
 
 pub use catch_panic::install_panic_hook;
@@ -69,8 +69,7 @@ pub struct Provider {
     is_lumi: bool,
     /// Whether the plugin was started under the version of a published SDK.
     serves_published_sdk: bool,
-    /// Reads the command of the CLI that started the plugin.
-    command: fn() -> Command,
+    parent: Parent,
 }
 
 impl Provider {
@@ -90,7 +89,7 @@ impl Provider {
             rules: RuleSet::new(catalog.rules),
             is_lumi: false,
             serves_published_sdk: false,
-            command: || Command::Other,
+            parent: Parent::UNKNOWN,
         }
     }
 
@@ -100,10 +99,10 @@ impl Provider {
         Self { serves_published_sdk: published_sdk::is_served_by(program), ..self }
     }
 
-    /// Lets the data guard learn the CLI's command. It calls `command` only if a decision depends on it.
+    /// Lets the rules use the arguments of the CLI that started the plugin.
     #[must_use]
-    pub fn started_by(self, command: fn() -> Command) -> Self {
-        Self { command, ..self }
+    pub fn started_by(self, parent: Parent) -> Self {
+        Self { parent, ..self }
     }
 
     /// Returns a handle to the running operations, for shutdown warnings.

@@ -64,6 +64,7 @@ impl Provider {
         let compare = || Box::pin(self.compare_with_classic(run, configured, urn, arguments));
         match run.operations.run_until_cancelled(new.error.get_or_init(compare)).await {
             Some(None) => Ok(()),
+            Some(Some(_)) if (self.parent.replaces)(urn) => Ok(()),
             Some(Some(error)) => Err(Status::failed_precondition(error)),
             None => Err(Status::cancelled("the call was canceled")),
         }

@@ -303,6 +303,16 @@ fn existing_resources_never_stop() {
 }
 
 #[test]
+fn forced_replacement_passes_if_the_cli_names_it() {
+    let mut project = Project::new();
+    project.stack.up(&alarm("a")).succeeds();
+    project.configure(json!({"aws:region": OTHER_REGION}));
+    project.stack.settings.parent.replaces = |urn| urn.name() == "main";
+    project.stack.up(&alarm("b").forced()).succeeds().plans(&["replace"]);
+    project.stack.up(&alarm("c").named("other")).fails_with(&["would go to another account or region"]);
+}
+
+#[test]
 fn dependent_that_was_deleted_first_is_created_again() {
     let mut project = Project::new();
     project.stack.up(&function("f")).succeeds();

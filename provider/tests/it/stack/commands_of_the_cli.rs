@@ -9,7 +9,7 @@ const LOSES_DATA: &str = "and lose its data";
 const CHECK_PLAN: &str = "PULUMI_AWS_NATIVE_CHECK_PLAN";
 
 fn under_up(mut stack: Stack) -> Stack {
-    stack.settings.command = || Command::Up;
+    stack.settings.parent.command = || Command::Up;
     stack
 }
 
@@ -40,7 +40,7 @@ fn removal_of_the_last_identity_or_stateless_resource_needs_none() {
 #[test]
 fn command_is_read_only_if_the_calls_leave_the_decision_open() {
     let mut stack = Stack::deployed(&table("orders"));
-    stack.settings.command = || unreachable!("the command was read");
+    stack.settings.parent.command = || unreachable!("the command was read");
     stack.up(&role("app").named("app")).fails_with(&[LOSES_DATA]);
     stack.preview(&table("orders-v2")).fails_with(&[LOSES_DATA]);
     stack.settings.config = json!({"protectData": false});
@@ -65,14 +65,14 @@ fn up_is_recognized_if_its_processes_share_no_folder() {
     stack.up(&role("app").named("app")).succeeds().writes(&["delete orders"]);
 
     stack.up(&table("other")).succeeds();
-    stack.settings.command = || Command::Other;
+    stack.settings.parent.command = || Command::Other;
     stack.assert_destroys();
 }
 
 #[test]
 fn variable_of_check_plan_turns_refusals_into_verdicts_only_in_a_preview() {
     let mut stack = Stack::deployed(&table("orders"));
-    stack.settings.command = || Command::Preview;
+    stack.settings.parent.command = || Command::Preview;
     stack.preview(&table("orders-v2")).fails_with(&[LOSES_DATA]);
 
     stack.settings.environment.insert(CHECK_PLAN, "true".to_owned());
@@ -80,7 +80,7 @@ fn variable_of_check_plan_turns_refusals_into_verdicts_only_in_a_preview() {
     stack.preview(&table("orders").triggered()).succeeds().warns(&[r#"{"Refused":"i"#]);
     let others: [fn() -> Command; 2] = [|| Command::Up, || Command::Other];
     for command in others {
-        stack.settings.command = command;
+        stack.settings.parent.command = command;
         for resource in [table("orders-v2"), table("orders").triggered()] {
             stack.up(&resource).fails_with(&[LOSES_DATA]).writes(&[]).never_mentions("for check-plan");
         }
@@ -91,7 +91,7 @@ fn variable_of_check_plan_turns_refusals_into_verdicts_only_in_a_preview() {
 fn replacement_that_is_uncertain_or_loses_nothing_is_no_refusal_for_check_plan() {
     let keyed = |key: &str| database("main").with("kmsKeyId", json!(key));
     let mut stack = Stack::deployed(&keyed("key-1"));
-    stack.settings.command = || Command::Preview;
+    stack.settings.parent.command = || Command::Preview;
     stack.settings.environment.insert(CHECK_PLAN, "true".to_owned());
     stack.preview(&keyed("$unknown")).succeeds().warns(&[r#"{"Uncertain":"#]).never_mentions("Refused");
     stack.cloud.delete("main");

@@ -22,7 +22,7 @@ mod world;
 use std::collections::HashMap;
 use std::rc::Rc;
 
-use provider::process::parent::Command;
+use provider::process::parent::Parent;
 use serde_json::{Value as Json, json};
 use tokio::runtime::Runtime;
 use value::Map;
@@ -74,8 +74,8 @@ pub struct Settings {
     /// Further provider settings, such as `protectData`.
     pub config: Json,
     pub environment: HashMap<&'static str, String>,
-    /// The command of the plugin's parent. By default that is not the CLI, so only the calls decide.
-    pub command: fn() -> Command,
+    /// By default that is not the CLI, so only the calls decide.
+    pub parent: Parent,
     pub journal: Journal,
     pub is_temporary_folder_writable: bool,
     /// The id of the program's provider resource. The engine assigns a UUID.
@@ -104,7 +104,7 @@ impl Stack {
                 account: ACCOUNT,
                 config: json!({}),
                 environment: HashMap::new(),
-                command: || Command::Other,
+                parent: Parent::UNKNOWN,
                 journal: Journal::On,
                 is_temporary_folder_writable: true,
                 provider: uuid::Uuid::new_v4().to_string(),

@@ -62,7 +62,7 @@ impl Process {
             ..Catalog::EMPTY
         };
         let provider = Provider::new(catalog, EngineClient::attached(engine), &CancellationToken::new(), variable);
-        let provider = provider.started_by(settings.command);
+        let provider = provider.started_by(settings.parent);
 
         let url = stack.cloud.url();
         let mut args = json!({
