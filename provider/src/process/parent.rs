@@ -22,16 +22,19 @@ const SWITCHES: [&str; 8] = [
 /// What the plugin can learn about its parent. Each function is called only if a decision depends on it.
 #[derive(Clone, Copy)]
 pub struct Parent {
+    /// Its command.
     pub command: fn() -> Command,
     /// Whether a flag forces the replacement of this resource, whose calls are then those of a new one.
     pub replaces: fn(&Urn) -> bool,
 }
 
 impl Parent {
+    /// Reads the arguments of this process's parent.
     pub const CLI: Self = Self {
         command: || Command::parse(&parent_arguments().unwrap_or_default()),
         replaces: |urn| replaces(&parent_arguments().unwrap_or_default(), urn),
     };
+    /// Leaves every decision to the calls.
     pub const UNKNOWN: Self = Self { command: || Command::Other, replaces: |_| false };
 }
 
