@@ -90,7 +90,7 @@ fn parent_arguments() -> Option<Vec<OsString>> {
 fn parent_arguments() -> Option<Vec<OsString>> {
     use sysinfo::{ProcessRefreshKind, ProcessesToUpdate, System, UpdateKind};
 
-    let mut system = System::new();
+    let mut system = System::new().ok()?;
     let mut read = |pid| {
         let fields = ProcessRefreshKind::nothing().with_cmd(UpdateKind::Always);
         system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, fields);
