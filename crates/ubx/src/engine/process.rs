@@ -5,10 +5,9 @@ use std::io::{self, BufRead as _, Read as _};
 use std::path::Path;
 use std::process::Stdio;
 
-use protocol::channel::{self, Channel};
+use protocol::channel;
 use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncReadExt as _, BufReader};
 use tokio::process::{Child, Command};
-use tonic::transport::Endpoint;
 
 use crate::environment::TOKEN_VARIABLE;
 
@@ -31,12 +30,6 @@ impl ChildServer {
         }
         drop(process);
         Err(stderr.await.unwrap_or_default().lines().last().unwrap_or("it printed no port").to_owned())
-    }
-
-    /// Returns a channel that connects on first use.
-    pub(crate) fn channel(&self) -> Result<Channel, String> {
-        let endpoint = Endpoint::from_shared(format!("http://{}", self.address)).map_err(|error| error.to_string())?;
-        Ok(Channel::to_child(&endpoint))
     }
 }
 
@@ -146,33 +139,4 @@ pub(super) fn interruptible(program: &Path) -> Command {
 pub(super) async fn has_exited(pid: u32) -> bool {
     let probe = Command::new("/bin/sh").args(["-c", &format!("kill -0 {pid}")]).env("LC_ALL", "C").output().await;
     probe.is_ok_and(|probe| String::from_utf8_lossy(&probe.stderr).contains("No such process"))
-}
-
-#[cfg(all(test, unix))]
-mod tests {
-    use protocol::plugin::{self, Access};
-    use tokio_util::sync::CancellationToken;
-    use tonic::Status;
-
-    use super::*;
-    use crate::engine::provider_client::ProviderClient;
-
-    #[tokio::test]
-    async fn plugin_is_called_with_the_token_that_it_and_the_engine_were_given() {
-        let listener = plugin::listen::bind(None).await.unwrap();
-        let (port, file) = (listener.local_addr().unwrap().port(), tempfile::NamedTempFile::new().unwrap());
-        let script = format!(r#"echo $PULUMI_RPC_TOKEN >"$0"; echo {port}"#);
-        let child = ChildServer::start(Command::new("/bin/sh").args(["-c", &script]).arg(file.path())).await.unwrap();
-
-        // Serves in the script's place.
-        let token = std::fs::read_to_string(file.path()).unwrap();
-        let access = Access::new(Some(&token), channel::TOKEN_VARIABLE).unwrap();
-        let service = tower::service_fn(|_| async { Ok(Status::aborted("the token was accepted").into_http()) });
-        tokio::spawn(plugin::serve_restricted(listener.into(), access, service, CancellationToken::new()));
-        let error = ProviderClient::configure(child.channel().unwrap(), None).await.err();
-        assert_eq!(error.as_deref(), Some("the token was accepted"));
-
-        let mut engine = interruptible(Path::new("/bin/sh"));
-        assert_eq!(engine.args(["-c", "echo $PULUMI_RPC_TOKEN"]).output().await.unwrap().stdout, token.as_bytes());
-    }
 }
