@@ -12,8 +12,8 @@ impl Mismatch<'_> {
         let credentials = if self.list().is_some() { "use credentials that they allow, and " } else { "" };
         format!(
             "a new aws-native resource would go to another account or region than the classic ones:{}\n  \
-             If the stack already has aws-native resources, take the second step: they do not move, so the first \
-             would split the stack.\n  \
+             If the stack already has aws-native resources, take the second step below: they do not move, so the \
+             first would split the stack.\n  \
              next step: to follow the `aws:*` settings, {credentials}run:{}\n  \
              Or, to stay where aws-native is now, run:{}{}",
             lines(differences),

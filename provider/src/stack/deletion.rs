@@ -229,7 +229,7 @@ impl Stack<'_> {
             Purpose::Destroy => "deploy the resource option `retainOnDelete` first".to_owned(),
             _ if !self.is_declared(&entry.urn) => {
                 "restore its declaration and deploy. If you meant to rename it, an alias no longer helps: \
-                 restore the old name, consent to the loss of the new resource, deploy, and only then rename with `aliases`"
+                 deploy the old name, give only the consent that this second run prints, and then rename with `aliases`"
                     .to_owned()
             }
             _ if !self.is_replaced(entry) => "deploy without the flag or option that replaces it".to_owned(),

@@ -62,7 +62,8 @@ fn how_to_keep(cause: Cause, pulumi: Pulumi<'_>) -> String {
         Cause::Removed => format!(
             "To keep a removed resource, restore its declaration. If AWS no longer has it, run `{}`.\n\
              A rename needs `aliases`. If a failed run has already created the new resource, an alias no longer helps: \
-             restore the old name, consent to the loss of the new resource, deploy, and only then rename.",
+             restore the old name, and run this command again. Give only the consent that it then prints for the new \
+             resource, deploy, and rename afterward.",
             pulumi.refresh()
         ),
         Cause::Replaced => {

@@ -161,8 +161,12 @@ impl Facts {
             } else {
                 let assumed =
                     row.assumed.as_ref().map(|value| format!(", which assumes `{value}`")).unwrap_or_default();
+                let guard = match row.property.as_str() {
+                    "finalSnapshotName" => " If it is set, even `pulumi destroy` asks for your consent.",
+                    _ => "",
+                };
                 format!(
-                    "**This input has no effect**: Cloud Control does not pass it to the delete{assumed}; {}.",
+                    "**This input has no effect**: Cloud Control does not pass it to the delete{assumed}; {}.{guard}",
                     row.advice
                 )
             };

@@ -24,7 +24,7 @@ pub(super) fn check(subject: Subject<'_>, checked: &mut CheckResult) {
         let reason = format!(
             "with this {property}, Cloud Control would create the resource but could not read, update or delete it.\n  \
              next step: {advice}.\n  \
-             note: if AWS has repaired this, add `{UNREADABLE_RULE}` to `ignoreRules`."
+             note: if AWS has fixed this, add `{UNREADABLE_RULE}` to `ignoreRules`."
         );
         checked.failures.push(CheckFailure::invalid(property, reason));
     }
