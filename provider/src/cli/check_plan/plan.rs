@@ -48,7 +48,6 @@ pub(super) struct State<'a> {
     /// Whether this run or an earlier one has replaced it.
     #[serde(rename = "delete")]
     awaits_deletion: bool,
-    pending_replacement: bool,
     retain_on_delete: bool,
     pub(super) deleted_with: String,
     created: Option<String>,
@@ -103,8 +102,7 @@ impl<'a> Plan<'a> {
         let replaced = HashSet::<_>::from_iter(replaced);
         let deletions = self.with_op(&["delete", "delete-replaced"]).filter_map(|step| {
             let state = step.old_state.as_ref()?;
-            let is_gone = state.pending_replacement
-                || (step.op == "delete" && !state.awaits_deletion && created.contains(step.urn.as_str()));
+            let is_gone = step.op == "delete" && !state.awaits_deletion && created.contains(step.urn.as_str());
             let is_resource = state.custom && !state.r#type.starts_with("pulumi:providers:");
             let is_old = state.awaits_deletion && !replaced.contains(&state.identity());
             (is_resource && !is_gone && !state.retain_on_delete).then_some(Deletion { urn: &step.urn, state, is_old })

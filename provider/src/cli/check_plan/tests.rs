@@ -71,6 +71,12 @@ fn replacement_follows_the_verdict_and_is_judged_as_a_delete_without_one() {
 }
 
 #[test]
+fn replacement_that_deletes_first_is_a_loss_although_the_engine_has_marked_it_as_pending() {
+    let old = state(QUEUE, "a", &json!({"pendingReplacement": true}));
+    assert_eq!(listed(&[step("delete-replaced", &old)], &[Verdict::Refused(digest(&old))]), ["a"]);
+}
+
+#[test]
 fn steps_of_a_refresh_neither_hide_a_loss_nor_count_as_one() {
     let queue = state(QUEUE, "a", &json!({}));
     assert_eq!(listed(&[step("update", &queue), step("delete", &queue)], &[]), ["a"]);

@@ -245,6 +245,24 @@ fn new_logical_name_is_a_loss_until_it_has_an_alias_and_so_is_a_tainted_store() 
 }
 
 #[test]
+fn replacement_that_deletes_first_and_keeps_its_id_is_listed() {
+    let table = |key: &str| {
+        format!(
+            "  orders: {{type: 'aws-native:dynamodb:Table', options: {{replaceOnChanges: [keySchema], \
+             deleteBeforeReplace: true}}, properties: {{tableName: orders, billingMode: PAY_PER_REQUEST, \
+             keySchema: [{{attributeName: {key}, keyType: HASH}}], \
+             attributeDefinitions: [{{attributeName: {key}, attributeType: S}}]}}}}\n"
+        )
+    };
+    let stack = Stack::deployed(&[&table("id")]);
+    stack.write("", &[&table("sku")]);
+    let printed = stack.check_plan(&[], 1);
+    assert_contains(&printed, &["The plan replaces orders."]);
+    stack.paste(&printed);
+    assert_eq!(stack.check(&[]), PASSED);
+}
+
+#[test]
 fn other_failure_of_the_preview_shows_its_errors_without_the_plan() {
     let stack = Stack::deployed(&[]);
     stack.write("", &[&ORDERS.replace("queueName", "queueNam")]);
