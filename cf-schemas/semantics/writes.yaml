@@ -131,6 +131,7 @@ echoes:
 
 # Write-only inputs that only a delete handler uses. Cloud Control passes that handler the identifier alone, so it behaves
 # as with the value `assumed`. Any other value gets a warning with `advice`.
+#   snapshot: the input asks for a final snapshot. While it is set, even `pulumi destroy` needs consent.
 delete-only:
   - type: AWS::AppConfig::ConfigurationProfile
     property: deletionProtectionCheck
@@ -183,6 +184,7 @@ delete-only:
     evidence: inferred
   - type: AWS::ElastiCache::ServerlessCache
     property: finalSnapshotName
+    snapshot: true
     advice: take a snapshot yourself first
     source: the type's resource schema
     evidence: inferred
@@ -223,6 +225,7 @@ delete-only:
     evidence: inferred
   - type: AWS::MemoryDB::Cluster
     property: finalSnapshotName
+    snapshot: true
     advice: take a snapshot yourself first
     source: aws-cloudformation/aws-cloudformation-resource-providers-memorydb@7fd50380 aws-memorydb-cluster Translator.java
     evidence: handler
@@ -258,6 +261,7 @@ delete-only:
     evidence: handler
   - type: AWS::RedshiftServerless::Namespace
     property: finalSnapshotName
+    snapshot: true
     advice: take a snapshot yourself first
     source: aws-cloudformation/aws-cloudformation-resource-providers-redshift-serverless@3835983a aws-redshiftserverless-namespace Translator.java
     evidence: handler

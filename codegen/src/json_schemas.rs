@@ -1,6 +1,7 @@
-//! Derives `docs/schemas/*.schema.json`, which editors use to validate some of the hand-written input files.
+//! Derives the JSON Schemas in `docs/schemas`, which editors use to validate the hand-written input files.
 
-use schemars::{JsonSchema, SchemaGenerator, generate::SchemaSettings};
+use schemars::{SchemaGenerator, generate::SchemaSettings};
+use semantics::Tables;
 
 use crate::fetch::lock::Lock;
 use lowering::source::overlay::Overlay;
@@ -12,17 +13,15 @@ use lowering::source::yaml::Located;
 /// Returns each schema's file name and contents.
 #[must_use]
 pub fn all() -> Vec<(&'static str, String)> {
-    vec![
-        ("equality.schema.json", render::<Vec<Located<EqualityRule>>>()),
-        ("lock.schema.json", render::<Lock>()),
-        ("name-limits.schema.json", render::<Vec<Located<NameLimit>>>()),
-        ("overlay.schema.json", render::<Overlay>()),
-        ("sets.schema.json", render::<SetRules>()),
-    ]
-}
-
-/// Renders a schema in draft 7, which has the widest editor support.
-fn render<T: JsonSchema>() -> String {
-    let schema = SchemaGenerator::new(SchemaSettings::draft07()).into_root_schema_for::<T>();
-    format!("{:#}\n", schema.to_value())
+    // Draft 7 has the widest editor support.
+    let generator = SchemaGenerator::new(SchemaSettings::draft07());
+    let schemas = [
+        ("equality.schema.json", generator.clone().into_root_schema_for::<Vec<Located<EqualityRule>>>()),
+        ("lock.schema.json", generator.clone().into_root_schema_for::<Lock>()),
+        ("name-limits.schema.json", generator.clone().into_root_schema_for::<Vec<Located<NameLimit>>>()),
+        ("overlay.schema.json", generator.clone().into_root_schema_for::<Overlay>()),
+        ("sets.schema.json", generator.clone().into_root_schema_for::<SetRules>()),
+    ];
+    let schemas = schemas.into_iter().chain(Tables::json_schemas(&generator));
+    schemas.map(|(name, schema)| (name, format!("{:#}\n", schema.to_value()))).collect()
 }

@@ -7,7 +7,7 @@
 //! | `emit` | contents of the `generated` crate |
 //! | `explain` | derivation of a name or type |
 //! | `fetch` | schema downloads and archives |
-//! | `json_schemas` | JSON Schemas of some hand-written input files |
+//! | `json_schemas` | JSON Schemas of the hand-written input files |
 //! | `commands` | subcommands of the binary, which read and write the checkout |
 //!
 //! Known gaps:

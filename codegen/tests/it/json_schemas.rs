@@ -23,7 +23,8 @@ fn the_committed_schemas_are_fresh() {
         assert_eq!(committed, text, "{name} is stale: run `pulumi-gen-aws-native json-schemas`");
         expected.insert(folder.join(name));
     }
-    let schemas = files(&folder).into_iter().filter(|path| path.to_string_lossy().ends_with(".schema.json"));
+    // `ubx-pulumi schema` prints that one.
+    let schemas = files(&folder).into_iter().filter(|path| !path.ends_with("ubx-ir.json"));
     assert_eq!(schemas.collect::<BTreeSet<_>>(), expected, "others are not written by the generator");
 }
 

@@ -7,7 +7,6 @@
 //! | `path` | property paths such as `/properties/Rules/*/Id` |
 //! | `java_pattern`, `pattern` | matching regular expressions; generating strings that match them |
 //! | `schema`, `list_inputs` | the parsed schema; inputs of list handlers |
-//! | `shared_list` | a row of the table of lists that other resources also fill |
 //! | `bundle` | a compressed archive of schemas |
 
 pub mod bundle;
@@ -19,7 +18,6 @@ pub mod naming;
 pub mod path;
 pub mod pattern;
 pub mod schema;
-pub mod shared_list;
 mod type_name;
 
 mod location;

@@ -97,8 +97,15 @@ pub struct Record {
     pub class: Option<Class>,
     /// Whether its create never finished, so that the engine has given it to no dependent.
     pub is_unfinished: bool,
-    /// If its inputs ask for a final snapshot, which Cloud Control does not take: the advice for that.
-    pub missing_snapshot: Option<&'static str>,
+    pub missing_snapshot: Option<MissingSnapshot>,
+}
+
+/// A final snapshot that the inputs ask for, and that Cloud Control does not take.
+#[derive(Debug, Clone, Copy)]
+pub struct MissingSnapshot {
+    /// The SDK name of the input that asks for it.
+    pub input: &'static str,
+    pub advice: &'static str,
 }
 
 impl Record {
@@ -117,11 +124,11 @@ impl Record {
 }
 
 /// The value of [`Record::missing_snapshot`]. RDS takes a final snapshot unasked, so its inputs do not count.
-pub fn missing_snapshot(type_name: &str, inputs: &Map) -> Option<&'static str> {
+pub fn missing_snapshot(type_name: &str, inputs: &Map) -> Option<MissingSnapshot> {
     // An extension resource has its properties in one input.
     let nested = inputs.get("properties").and_then(|properties| properties.unsecret().as_object());
     let mut ignored = writes::delete_only(type_name, nested.unwrap_or(inputs)).into_iter();
-    ignored.find(|input| input.property == "finalSnapshotName").map(|input| input.advice)
+    ignored.find(|row| row.snapshot).map(|row| MissingSnapshot { input: row.property, advice: row.advice })
 }
 
 #[derive(Default)]

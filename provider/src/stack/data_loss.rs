@@ -11,7 +11,7 @@ use lifecycle::model::existence::{self, Class};
 use lifecycle::model::requests::Failure;
 use lifecycle::state::checkpoint;
 use lifecycle::state::stored::StoredState;
-use lifecycle::step::Record;
+use lifecycle::step::{MissingSnapshot, Record};
 use value::{Map, Urn};
 
 use super::tables::Loss;
@@ -30,7 +30,7 @@ pub(super) struct Refusal<'a> {
     /// The value of [`Record::since`].
     pub(super) since: Option<f64>,
     /// The value of [`Record::missing_snapshot`].
-    pub(super) missing_snapshot: Option<&'static str>,
+    pub(super) missing_snapshot: Option<MissingSnapshot>,
     /// The step that avoids the loss, as sentences that follow "to keep it,".
     pub(super) keep: String,
     /// The value for `allowDataLossOnce`, unless no consent can name the record in this run.
@@ -153,6 +153,6 @@ pub(crate) fn age(since: f64) -> Option<String> {
     Some(format!("It entered the stack at {time}."))
 }
 
-pub(crate) fn no_snapshot(advice: &str) -> String {
-    format!("No snapshot is taken, because Cloud Control ignores finalSnapshotName; {advice}.")
+pub(crate) fn no_snapshot(MissingSnapshot { input, advice }: MissingSnapshot) -> String {
+    format!("No snapshot is taken, because Cloud Control ignores {input}; {advice}.")
 }

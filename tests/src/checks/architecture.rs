@@ -3,15 +3,19 @@
 /// The folder of each crate, which ends with its name, and the workspace crates that it may depend on, apart from dev- and
 /// build-dependencies.
 pub const ALLOWED: &[(&str, &[&str])] = &[
-    ("codegen", &["cfn", "lowering", "metadata"]),
+    ("codegen", &["cfn", "lowering", "metadata", "semantics"]),
     ("crates/aws", &["cfn", "lifecycle", "metadata", "value"]),
     ("crates/cfn", &[]),
-    ("crates/converter", &["aws", "cfn", "generated", "lifecycle", "metadata", "protocol", "provider", "value"]),
+    (
+        "crates/converter",
+        &["aws", "cfn", "generated", "lifecycle", "metadata", "protocol", "provider", "semantics", "value"],
+    ),
     ("crates/lifecycle", &["cfn", "metadata", "value"]),
-    ("crates/lowering", &["cfn", "metadata"]),
+    ("crates/lowering", &["cfn", "metadata", "semantics"]),
     ("crates/metadata", &[]),
     ("crates/package-schema", &[]),
     ("crates/protocol", &["value"]),
+    ("crates/semantics", &[]),
     ("crates/ubx", &["package-schema", "protocol", "value"]),
     ("crates/value", &[]),
     ("crates/yaml", &["package-schema", "protocol", "value"]),
@@ -32,7 +36,7 @@ pub const ALLOWED: &[(&str, &[&str])] = &[
 pub const PROVIDER: [&str; 3] = ["crates/lifecycle", "crates/aws", "provider"];
 
 /// Crates without I/O or protobuf.
-pub const PURE: &[&str] = &["cfn", "lifecycle", "lowering", "metadata", "package-schema", "value"];
+pub const PURE: &[&str] = &["cfn", "lifecycle", "lowering", "metadata", "package-schema", "semantics", "value"];
 
 /// How the names of the third-party crates begin that do I/O or carry wire types, so that no pure crate may use them.
 pub const IMPURE_DEPENDENCIES: &[&str] =

@@ -5,7 +5,8 @@
 
 use std::sync::LazyLock;
 
-use cfn::shared_list::SharedList;
+use semantics::formats::SharedList;
+use semantics::names::Member;
 use serde_json::Value as Json;
 
 use super::found::{scalar, service, values_at};
@@ -25,7 +26,7 @@ static LISTS: LazyLock<Vec<SharedList>> = LazyLock::new(|| {
 /// Whether each resource of a type is one entry.
 fn has_entries_of(list: &SharedList, type_name: &str) -> bool {
     let properties = generated::resource_by_cfn(type_name).map(|it| it.properties());
-    let has_key = |path: &String| {
+    let has_key = |path: &Member| {
         let name = path.split('/').next().unwrap_or(path);
         properties.is_some_and(|it| [name, renamed(name)].iter().any(|name| it.get_cfn(name).is_some()))
     };
@@ -35,7 +36,7 @@ fn has_entries_of(list: &SharedList, type_name: &str) -> bool {
 
 /// EC2 returns -1 or nothing for the ports of a rule that has none.
 fn key_of(list: &SharedList, entry: &Json) -> Vec<Vec<String>> {
-    let values = |path: &String| {
+    let values = |path: &Member| {
         let values = [values_at(entry, path), values_at(entry, renamed(path))].into_iter().find(|it| !it.is_empty());
         let values = values.into_iter().flatten().filter_map(scalar).map(|value| value.to_lowercase());
         values.filter(|value| !value.is_empty() && value != "-1").collect()
@@ -53,7 +54,7 @@ pub(super) fn partners(type_name: &str) -> Vec<&'static str> {
     let children = children.flat_map(|list| list.filled_by.iter().filter(|it| has_entries_of(list, it)));
     let parents = LISTS.iter().filter(|list| list.filled_by.iter().any(|it| it == type_name));
     let parents = parents.filter(|list| has_entries_of(list, type_name)).map(|list| &list.r#type);
-    children.chain(parents).map(String::as_str).collect()
+    children.chain(parents).map(|name| &**name).collect()
 }
 
 /// Whether a resource is an entry in the resource of type `parent` that its property refers to.
@@ -85,7 +86,7 @@ pub(super) fn remove_entries(
     is_declared: &dyn Fn(&str) -> bool,
 ) {
     for list in LISTS.iter().filter(|list| list.r#type == type_name) {
-        let Some(Json::Array(entries)) = model.pointer_mut(&format!("/{}", list.path)) else { continue };
+        let Some(Json::Array(entries)) = model.pointer_mut(&format!("/{}", &*list.path)) else { continue };
         let (mut taken, mut is_filled_by_a_service) = (std::collections::HashSet::new(), false);
         for filler in fillers.iter().filter(|filler| list.filled_by.iter().any(|it| it == filler.type_name)) {
             if has_entries_of(list, filler.type_name) {
@@ -97,7 +98,7 @@ pub(super) fn remove_entries(
                 taken.insert(vec![vec![filler.identifier.clone()]]);
             } else {
                 taken.extend(
-                    values_at(&filler.model, &format!("{}/*", list.path)).into_iter().map(|it| key_of(list, it)),
+                    values_at(&filler.model, &format!("{}/*", &*list.path)).into_iter().map(|it| key_of(list, it)),
                 );
             }
         }
@@ -114,7 +115,7 @@ pub(super) fn remove_entries(
 /// Removes the entries that a controller runs, even if no list has returned them as resources.
 pub(super) fn remove_controlled(type_name: &str, model: &mut Json) {
     for list in LISTS.iter().filter(|list| list.r#type == type_name) {
-        let Some(Json::Array(entries)) = model.pointer_mut(&format!("/{}", list.path)) else { continue };
+        let Some(Json::Array(entries)) = model.pointer_mut(&format!("/{}", &*list.path)) else { continue };
         entries.retain(|entry| !list.filled_by.iter().any(|it| super::managed::is_controlled_entry(it, entry)));
     }
 }

@@ -27,7 +27,7 @@ impl ItemKey {
     /// The key that a row gives to the list with this SDK name.
     pub(crate) fn of_row(resource: Resource, name: &str) -> Option<Self> {
         let (row, list) = updates::targets(&INDEPENDENT, resource).find(|(_, list)| list.path == name)?;
-        let key = updates::resolve(resource, &format!("{}/*/{}", list.property.cfn_name(), row.key))?;
+        let key = updates::resolve(resource, &format!("{}/*/{}", list.property.cfn_name(), row.key?))?;
         Some(Self::Property(key.property.name()))
     }
 

@@ -54,7 +54,7 @@ fn selectors(table: &'static [Row], resource: Resource) -> impl Iterator<Item = 
 impl Selector {
     /// The positions of the selected entries in the property's `value`, except those whose key `program` lists.
     pub(crate) fn unwritten(&self, value: &Value, program: &Map) -> Vec<Segment> {
-        let Row { entry: pattern, key, items, .. } = self.row;
+        let (Row { entry: pattern, items, .. }, key) = (self.row, self.row.entry_key());
         let written = program.get(self.property.name()).map(entries).unwrap_or_default();
 
         if !items.iter().all(|item| written.iter().any(|own| own.field(key) == Some(item))) {

@@ -1,43 +1,13 @@
 //! Handler behavior in updates, from `cf-schemas/semantics/updates.yaml`, which explains each table.
+//!
+//! `build.rs` generates [`Row`], with the fields that `semantics::updates` declares for any section, and a static for each
+//! section. Paths use CloudFormation names, as in `Rules/*/Name`.
 
 use metadata::view::{Property, Resource, Type};
 use serde_json::Value as Json;
 use value::{Map, Value};
 
 use super::place::{Object, Place, lookup};
-
-/// A row of any table. Paths use CloudFormation names, as in `Rules/*/Name`.
-#[derive(Debug)]
-pub(crate) struct Row {
-    cfn_type: &'static str,
-    pub(crate) paths: &'static [&'static str],
-    pub(crate) when: Option<&'static str>,
-    pub(crate) is: &'static [&'static str],
-    pub(crate) unless_changed: &'static [&'static str],
-    pub(crate) if_changed: &'static [&'static str],
-    pub(crate) if_ignored: bool,
-    pub(crate) on_change: bool,
-    pub(crate) assumed: bool,
-    pub(crate) one_time: bool,
-    pub(crate) tags_only: bool,
-    pub(crate) not_imported: bool,
-    /// The only value that the row excludes, as JSON with CloudFormation names.
-    value: Option<&'static str>,
-    /// A lowercase word that AWS's refusal must have.
-    pub(crate) mentions: Option<&'static str>,
-    /// A JSON value with CloudFormation names.
-    pub(crate) reset: Option<&'static str>,
-    pub(crate) advice: Option<&'static str>,
-    /// What an update does by sending the paths again.
-    pub(crate) effect: Option<&'static str>,
-    pub(crate) entries: bool,
-    /// The names and values by which the row selects entries of a list or map.
-    pub(crate) entry: &'static [(&'static str, &'static str)],
-    pub(crate) key: &'static str,
-    pub(crate) items: &'static [&'static str],
-    pub(crate) of: Option<&'static str>,
-    pub(crate) only: &'static [Only],
-}
 
 /// A kind of change to which a row is limited.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -50,6 +20,11 @@ pub(crate) enum Only {
 }
 
 impl Row {
+    /// The property by which a program lists an `entry`.
+    pub(crate) fn entry_key(&self) -> &'static str {
+        self.key.unwrap_or("Key")
+    }
+
     /// Whether this is the row's `value`, or the row names none.
     pub(crate) fn selects(&self, json: &Json) -> bool {
         self.value.is_none_or(|text| text.parse::<Json>().is_ok_and(|value| value == *json))
@@ -197,7 +172,7 @@ mod tests {
         for row in EXCLUDED.iter().filter(|row| !row.entry.is_empty()).chain(&NOT_IMPORTED) {
             assert!(row.when.is_none() && row.paths.iter().all(|path| !path.contains('/')), "{}", row.cfn_type);
             for path in row.paths {
-                for name in row.entry.iter().map(|(name, _)| *name).chain([row.key]) {
+                for name in row.entry.iter().map(|(name, _)| *name).chain([row.entry_key()]) {
                     match target(row, path).place.ty {
                         Type::Array(_) => _ = target(row, &format!("{path}/*/{name}")),
                         _ => assert!(["Key", "Value"].contains(&name), "{} {name}", row.cfn_type),

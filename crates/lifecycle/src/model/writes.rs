@@ -19,16 +19,8 @@ const DELETE_OPTIONS: [&str; 10] = [
     "skipFinalSnapshot",
 ];
 
-/// A top-level input that a handler needs, but that Cloud Control does not pass to it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct UnseenInput {
-    cfn_type: &'static str,
-    pub(crate) property: &'static str,
-    /// The value that the handler assumes instead.
-    assumed: Option<&'static str>,
-    pub(crate) advice: &'static str,
-}
-
+/// A top-level input that a handler needs, but that Cloud Control does not pass to it: a row of `delete-only` or
+/// `unreadable`.
 impl UnseenInput {
     fn value<'a>(&self, inputs: &'a Map) -> Option<&'a Value> {
         // An extension resource has CloudFormation's names.

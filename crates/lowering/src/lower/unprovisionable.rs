@@ -4,16 +4,11 @@ use crate::package::deprecation::NOT_PROVISIONABLE;
 use crate::source::supported::Supported;
 use crate::source::yaml;
 use cfn::ResourceSchema;
-use serde::Deserialize;
+use semantics::formats::Equivalent;
 use std::collections::BTreeMap;
 
 /// The provider's errors use the same table.
 const EQUIVALENTS: &str = include_str!("../../../../cf-schemas/semantics/equivalents.yaml");
-
-#[derive(Deserialize)]
-struct Equivalent {
-    r#use: Vec<String>,
-}
 
 /// Starts the description with a deprecation notice if Cloud Control does not support the type.
 ///

@@ -1,14 +1,12 @@
 //! Finds the rows of `cf-schemas/semantics/` that a refresh may have outdated.
-//!
-//! The files have different formats, so a row is found by its layout: a line that names a type, and the more indented
-//! lines below it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use semantics::Tables;
+use semantics::names::Reference;
 use serde::Serialize;
 
-/// Fields that explain a row and name no path.
-const PROSE: [&str; 4] = ["source:", "reason:", "link:", "evidence:"];
+use crate::source::semantics::references;
 
 /// A row to review.
 #[derive(Debug, Clone, Serialize)]
@@ -28,31 +26,24 @@ pub(super) struct Affected {
 }
 
 /// Returns the rows of one file that name a changed type and, unless all of the type is affected, a changed property.
+///
+/// A malformed file has no rows. The generator or the provider's build reports it.
 pub(super) fn find(file: &str, text: &str, changes: &BTreeMap<&str, Vec<Affected>>) -> Vec<Row> {
-    let indent = |line: &str| line.len() - line.trim_start().len();
-    let lines = Vec::from_iter(text.lines());
-    let mut rows = Vec::new();
-    for (index, line) in lines.iter().enumerate().filter(|(_, line)| !line.trim_start().starts_with('#')) {
-        let names = line.split(|c: char| !c.is_ascii_alphanumeric() && c != ':').map(|it| it.trim_end_matches(':'));
-        for (cfn_type, affected) in names.filter_map(|name| changes.get_key_value(name)) {
-            // The type need not be the first field of a list item.
-            let is_item = |at: &usize| lines[*at].trim_start().starts_with("- ");
-            let parent = (0..index).rev().find(|at| indent(lines[*at]) < indent(line));
-            let start = parent.filter(|at| line.trim_start().starts_with("type:") && is_item(at)).unwrap_or(index);
-            let below = lines[start + 1..].iter().take_while(|next| indent(next) > indent(lines[start]));
-            let row = [&lines[start]].into_iter().chain(below).map(|line| {
-                let end = PROSE.iter().filter_map(|field| line.find(field)).min().unwrap_or(line.len());
-                line[..end].replace(cfn_type, "").replace("type:", "")
-            });
-            let row = row.collect::<Vec<_>>().join(" ").to_lowercase();
-            let words = BTreeSet::from_iter(row.split(|c: char| !c.is_ascii_alphanumeric()));
-            let is_named =
-                |change: &&Affected| change.name.as_ref().is_none_or(|it| words.contains(&*it.to_lowercase()));
-            let changes = BTreeSet::from_iter(affected.iter().filter(is_named).map(|change| change.line.clone()));
-            if !changes.is_empty() {
-                rows.push(Row { place: format!("{file}:{}", index + 1), cfn_type: (*cfn_type).to_owned(), changes });
-            }
+    let (name, mut tables) = (file.rsplit(['/', '\\']).next().unwrap_or(file), Tables::default());
+    let declared = tables.read(name, text).map(|()| tables.paths()).unwrap_or_default();
+    let mut rows = BTreeMap::<_, BTreeSet<_>>::new();
+    for Reference { line, cfn_type, path, .. } in declared.into_iter().chain(references(name, text)) {
+        let Some((cfn_type, affected)) = cfn_type.and_then(|it| changes.get_key_value(it.as_str())) else { continue };
+        let is_named = |name: &String| path.split('/').any(|segment| segment.eq_ignore_ascii_case(name));
+        for change in affected.iter().filter(|change| change.name.as_ref().is_none_or(is_named)) {
+            rows.entry((line, *cfn_type)).or_default().insert(change.line.clone());
         }
     }
-    rows
+    let rows = rows.into_iter();
+    rows.map(|((line, cfn_type), changes)| Row {
+        place: format!("{file}:{line}"),
+        cfn_type: cfn_type.to_owned(),
+        changes,
+    })
+    .collect()
 }

@@ -1,8 +1,7 @@
 //! The note on a type that copies another resource when it is created, such as a deployment, a version or a snapshot.
 
 use metadata::model::Resource;
-
-use super::tables::Row;
+use semantics::writes::Capture;
 
 const TRIGGER: &str =
     "set the resource option `replacementTrigger` (Pulumi 3.208.0 or later) to a value that changes with it";
@@ -11,7 +10,7 @@ const SNAPSHOT: &str = "**This resource captures its source at creation.** For a
     replacement deletes this one.";
 
 /// Returns how to capture the source again. `rows` is the table `captures`.
-pub(super) fn note(resource: &Resource, rows: &[Row]) -> Option<String> {
+pub(super) fn note(resource: &Resource, rows: &[Capture]) -> Option<String> {
     let Some(row) = rows.iter().find(|row| row.r#type == resource.cfn_type) else {
         let is_snapshot = ["Snapshot", "Backup"].iter().any(|suffix| resource.cfn_type.ends_with(suffix));
         return is_snapshot.then(|| SNAPSHOT.to_owned());
@@ -21,7 +20,7 @@ pub(super) fn note(resource: &Resource, rows: &[Row]) -> Option<String> {
     let ways: Vec<_> = has_assigned_id.then_some(TRIGGER).into_iter().chain(row.advice.as_deref()).collect();
     Some(format!(
         "**This resource captures {} at creation**, and later changes do not reach it. To publish a change, {}.",
-        row.of.as_ref()?,
+        row.of,
         ways.join(", or ")
     ))
 }

@@ -1,9 +1,10 @@
 //! Collects the notes on one resource type and on the paths of its inputs.
 
 use metadata::model::{Property, Resource, Type};
+use semantics::formats::{Class, SharedList};
 
 use super::scope::{Note, Scope};
-use super::tables::{CREDENTIALS, Class, Row, SharedList, TABLES, Tables, Updates, Writes};
+use super::tables::{CREDENTIALS, TABLES, Tables, Updates, Writes};
 use super::{capture, deletion, uploads};
 
 const DATA_OPTIONS: &str = "With the provider setting `protectData: true`, every replacement and delete needs consent. \
@@ -79,7 +80,7 @@ impl Facts {
     }
 
     fn add_tables(&mut self, resource: &Resource, tables: &Tables, kind: PackageKind) {
-        self.class = tables.existence.stateful.get(&resource.cfn_type).copied();
+        self.class = tables.existence.stateful.get(resource.cfn_type.as_str()).copied();
         self.resource.extend(self.class.map(|class| format!("{} {DATA_OPTIONS}", data_note(class))));
         self.resource.extend(deletion::note(resource, &tables.writes.deletes));
         self.resource.extend(capture::note(resource, &tables.writes.captures));
@@ -92,7 +93,7 @@ impl Facts {
         if !credentials.is_empty() {
             self.resource.push(format!("Secret outputs: `{}`.", credentials.join("`, `")));
         }
-        if let Some(path) = tables.names.get(&resource.cfn_type).and_then(|rule| rule.nested.as_ref()) {
+        if let Some(path) = tables.names.get(resource.cfn_type.as_str()).and_then(|rule| rule.nested.as_ref()) {
             self.add(resource, path, Note::Replaces);
         }
         for list in tables.shared_lists.iter().filter(|list| list.r#type == resource.cfn_type) {
@@ -117,23 +118,27 @@ impl Facts {
     }
 
     fn add_updates(&mut self, resource: &Resource, updates: &Updates) {
-        for (_, path) in paths(&updates.accepted, resource).filter(|(row, _)| row.only.is_empty() && row.is.is_empty())
-        {
+        let cfn_type = resource.cfn_type.as_str();
+        let accepted = updates.accepted.iter().filter(|row| row.r#type == cfn_type);
+        for path in accepted.filter(|row| row.only.is_empty() && row.is.is_empty()).flat_map(|row| &row.paths) {
             let accepted = sdk_path(resource, path);
             self.inputs.retain(|(path, note)| *note != Note::Conditional || !is_within(path, accepted.as_slice()));
         }
-        paths(&updates.conditional, resource).for_each(|(_, path)| self.add(resource, path, Note::Conditional));
-        for (row, path) in paths(&updates.unchangeable, resource) {
+        for row in updates.conditional.iter().filter(|row| row.r#type == cfn_type) {
+            row.paths.iter().for_each(|path| self.add(resource, path, Note::Conditional));
+        }
+        for row in updates.unchangeable.iter().filter(|row| row.r#type == cfn_type) {
             let note = match row.advice.as_ref().filter(|_| !row.is.is_empty()) {
                 Some(advice) => Note::Other(format!("AWS rejects changes while it is in use; {advice}.")),
                 None if row.only.is_empty() => Note::Unchangeable,
                 None => Note::Other("AWS rejects changes and removals, but accepts additions.".to_owned()),
             };
-            self.add(resource, path, note);
+            row.paths.iter().for_each(|path| self.add(resource, path, note.clone()));
         }
-        for (row, path) in paths(&updates.removed, resource) {
+        for row in updates.removed.iter().filter(|row| row.r#type == cfn_type) {
             if let Some(advice) = &row.advice {
-                self.add(resource, path, Note::Other(format!("A removed value may stay in effect; {advice}.")));
+                let note = Note::Other(format!("A removed value may stay in effect; {advice}."));
+                row.paths.iter().for_each(|path| self.add(resource, path, note.clone()));
             }
         }
     }
@@ -154,17 +159,15 @@ impl Facts {
         }
 
         for row in writes.delete_only.iter().filter(|row| row.r#type == cfn_type) {
-            let text = if kind == PackageKind::BuiltIn && (cfn_type, row.property.as_str()) == EMPTY_ON_DELETE {
+            let text = if kind == PackageKind::BuiltIn && (cfn_type, &*row.property) == EMPTY_ON_DELETE {
                 "The provider deletes the images, also in a replacement. Deploy a change with `pulumi up` before you \
                  delete the repository."
                     .to_owned()
             } else {
                 let assumed =
                     row.assumed.as_ref().map(|value| format!(", which assumes `{value}`")).unwrap_or_default();
-                let guard = match row.property.as_str() {
-                    "finalSnapshotName" => " If it is set, even `pulumi destroy` asks for your consent.",
-                    _ => "",
-                };
+                let guard =
+                    if row.snapshot { " If it is set, even `pulumi destroy` asks for your consent." } else { "" };
                 format!(
                     "**This input has no effect**: Cloud Control does not pass it to the delete{assumed}; {}.{guard}",
                     row.advice
@@ -211,11 +214,6 @@ fn shared_list(list: &SharedList) -> Note {
          the provider setting `exclusiveLists` has this type.{default}",
         list.filled_by.join("` or `")
     ))
-}
-
-fn paths<'t>(rows: &'t [Row], resource: &Resource) -> impl Iterator<Item = (&'t Row, &'t String)> {
-    let rows = rows.iter().filter(|row| row.r#type == resource.cfn_type);
-    rows.flat_map(|row| row.paths.iter().map(move |path| (row, path)))
 }
 
 fn is_within(path: &str, outers: &[String]) -> bool {

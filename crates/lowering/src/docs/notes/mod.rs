@@ -39,6 +39,7 @@ mod uploads;
 use std::collections::BTreeMap;
 
 use metadata::model;
+use semantics::formats::Class;
 
 use crate::package::{Package, Properties, Text, Token, TypeDefinition};
 use facts::Facts;
@@ -111,8 +112,8 @@ fn input_notes(facts: &Facts, scope: &Scope<'_>) -> String {
     }
     if let Some(class) = facts.class.filter(|_| own.iter().chain(inner.keys()).any(|note| note.can_replace())) {
         let loss = match class {
-            tables::Class::Store | tables::Class::Machine => "A replacement does not get the old resource's data.",
-            tables::Class::Identity => "A replacement does not get what the old resource holds.",
+            Class::Store | Class::Machine => "A replacement does not get the old resource's data.",
+            Class::Identity => "A replacement does not get what the old resource holds.",
         };
         sentences.push(loss.to_owned());
     }

@@ -1,7 +1,7 @@
 //! Notes on inputs, and the rules by which they apply to the values inside an input.
 
 /// A statement about an input. Descriptions list them in this order.
-#[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Note {
     ReadOnly,
     Replaces,

@@ -1,11 +1,15 @@
-//! The parts of `cf-schemas/semantics/` that descriptions mention. Each file explains its fields.
+//! The sections of `cf-schemas/semantics/` that descriptions mention.
 //!
+//! The provider links this module, so it does not use [`semantics::Tables`], which has a parser for every section.
 //! The provider's build script compiles the same files, and reports an invalid one with its location.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-pub(super) use cfn::shared_list::SharedList;
+use semantics::formats::{Class, NameRule, SharedList};
+use semantics::names::{CfnType, Name, Path};
+use semantics::updates::{Accepted, Conditional, Removed, Unchangeable};
+use semantics::writes::{Capture, Delete, DeleteOnly, Pitfall, TypeRow, Unreadable};
 use serde::Deserialize;
 
 use crate::source::yaml::{self, YamlError};
@@ -30,7 +34,7 @@ pub(super) static TABLES: LazyLock<Result<Tables, YamlError>> = LazyLock::new(||
 
 pub(super) struct Tables {
     pub existence: Existence,
-    pub names: BTreeMap<String, NameRule>,
+    pub names: BTreeMap<CfnType, NameRule>,
     pub shared_lists: Vec<SharedList>,
     pub updates: Updates,
     pub writes: Writes,
@@ -38,70 +42,28 @@ pub(super) struct Tables {
 
 #[derive(Deserialize)]
 pub(super) struct Existence {
-    pub stateful: BTreeMap<String, Class>,
-}
-
-#[derive(Clone, Copy, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(super) enum Class {
-    Store,
-    Identity,
-    Machine,
-}
-
-#[derive(Deserialize)]
-pub(super) struct NameRule {
-    pub nested: Option<String>,
+    pub stateful: BTreeMap<CfnType, Class>,
 }
 
 #[derive(Deserialize)]
 pub(super) struct Updates {
-    pub removed: Vec<Row>,
-    pub unchangeable: Vec<Row>,
-    pub conditional: Vec<Row>,
-    pub accepted: Vec<Row>,
-}
-
-#[derive(Deserialize)]
-pub(super) struct Row {
-    pub r#type: String,
-    #[serde(default)]
-    pub paths: Vec<String>,
-    #[serde(default)]
-    pub only: Vec<String>,
-    #[serde(default)]
-    pub is: Vec<String>,
-    pub advice: Option<String>,
-    pub of: Option<String>,
-    pub effect: Option<String>,
+    pub removed: Vec<Removed>,
+    pub unchangeable: Vec<Unchangeable>,
+    pub conditional: Vec<Conditional>,
+    pub accepted: Vec<Accepted>,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) struct Writes {
-    pub overwriting: Vec<Row>,
-    pub adjusted: BTreeMap<String, Vec<String>>,
-    pub extended: BTreeMap<String, Vec<String>>,
-    pub delete_only: Vec<UnseenInput>,
-    pub unreadable: Vec<UnseenInput>,
+    pub overwriting: Vec<TypeRow>,
+    pub adjusted: BTreeMap<CfnType, Vec<Name>>,
+    pub extended: BTreeMap<CfnType, Vec<Path>>,
+    pub delete_only: Vec<DeleteOnly>,
+    pub unreadable: Vec<Unreadable>,
     pub pitfalls: Vec<Pitfall>,
-    pub captures: Vec<Row>,
-    pub deletes: Vec<Row>,
-}
-
-#[derive(Deserialize)]
-pub(super) struct UnseenInput {
-    pub r#type: String,
-    pub property: String,
-    pub assumed: Option<String>,
-    pub advice: String,
-}
-
-#[derive(Deserialize)]
-pub(super) struct Pitfall {
-    pub r#type: String,
-    pub property: String,
-    pub note: String,
+    pub captures: Vec<Capture>,
+    pub deletes: Vec<Delete>,
 }
 
 #[cfg(test)]

@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 
 use equality::EqualityRule;
 use name_limits::NameLimit;
+use semantics::names::Reference;
 use sets::SetRules;
 
 use crate::source::yaml::{self, Located, Place, YamlError};
@@ -160,6 +161,39 @@ impl Semantics {
 
         unused.into_iter().collect()
     }
+}
+
+/// Returns the properties of single types that one of the [`FILES`] names. Another or a malformed file names none.
+pub(crate) fn references(file: &str, text: &str) -> Vec<Reference> {
+    let Some(file) = FILES.into_iter().find(|name| *name == file) else { return Vec::new() };
+    let mut found = Vec::new();
+    let mut add = |place: Place, cfn_type: &str, path: &str| {
+        found.push(Reference { file, line: place.line, cfn_type: Some(cfn_type.to_owned()), path: path.to_owned() });
+    };
+    match file {
+        "name-limits.yaml" => {
+            for limit in yaml::read::<Vec<Located<NameLimit>>>(file, text).unwrap_or_default() {
+                let NameLimit { cfn_type, property, suffix, .. } = &limit.value;
+                let paths = suffix.iter().map(|suffix| &suffix.when).chain([property]);
+                paths.for_each(|path| add(limit.place(file), cfn_type, path));
+            }
+        }
+        "sets.yaml" => {
+            let SetRules { rules, exceptions } = yaml::read(file, text).unwrap_or_default();
+            for name in rules.iter().flat_map(|rule| &rule.value.names) {
+                if let Some((cfn_type, list)) = name.value.split_once('/') {
+                    add(name.place(file), cfn_type, &format!("**/{list}"));
+                }
+            }
+            exceptions.iter().for_each(|row| add(row.place(file), &row.value.cfn_type, &row.value.path));
+        }
+        _ => {
+            let rules: Vec<Located<EqualityRule>> = yaml::read(file, text).unwrap_or_default();
+            let rows = rules.iter().flat_map(|rule| &rule.value.paths);
+            rows.for_each(|row| add(row.place(file), &row.value.cfn_type, &row.value.path));
+        }
+    }
+    found
 }
 
 fn require_non_empty(text: &str, place: impl Fn() -> Place) -> Result<(), YamlError> {

@@ -1,0 +1,23 @@
+//! The formats of the tables in `cf-schemas/semantics/`. This crate performs no I/O.
+//!
+//! A table's own comments explain its sections and fields. Its declaration here yields the parser, the JSON Schema in
+//! `docs/schemas`, and [`Tables::paths`].
+//! `lowering` declares the three tables that it applies to the schemas: `equality.yaml`, `name-limits.yaml` and `sets.yaml`.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `names` | the types of fields that name a resource type or a property |
+//! | `fields` | a row as a list of fields, from which the build script of `lifecycle` generates structs |
+//! | `declare` | the macros that declare a format |
+//! | `formats`, `updates`, `writes` | the formats |
+//! | `tables` | all tables together |
+
+mod declare;
+pub mod fields;
+pub mod formats;
+pub mod names;
+mod tables;
+pub mod updates;
+pub mod writes;
+
+pub use tables::Tables;

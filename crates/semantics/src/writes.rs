@@ -1,0 +1,39 @@
+//! `writes.yaml`.
+
+use std::collections::BTreeMap;
+
+use crate::declare::{records, rows};
+use crate::names::{CfnType, Name, Path};
+
+records! {
+    #[derive(Default)]
+    Writes {
+        overwriting: Vec<TypeRow>,
+        one_at_a_time: Vec<OneAtATime>,
+        data_access: Vec<TypeRow>,
+        irreparable: Vec<TypeRow>,
+        unrelated_statuses: BTreeMap<CfnType, Vec<Path>>,
+        adjusted: BTreeMap<CfnType, Vec<Name>>,
+        inapplicable: BTreeMap<CfnType, Vec<Name>>,
+        extended: BTreeMap<CfnType, Vec<Path>>,
+        attributes: BTreeMap<CfnType, Vec<Path>>,
+        extended_by_users: BTreeMap<CfnType, Vec<Path>>,
+        echoes: Vec<Echo>,
+        delete_only: Vec<DeleteOnly>,
+        unreadable: Vec<Unreadable>,
+        pitfalls: Vec<Pitfall>,
+        captures: Vec<Capture>,
+        deletes: Vec<Delete>,
+    }
+    Capture { r#type: CfnType, of: String, advice: Option<String> }
+}
+
+rows! {
+    TypeRow {}
+    OneAtATime { within: Path }
+    Echo { input: Path, output: Path }
+    DeleteOnly { property: Path, assumed: Option<String>, advice: String, snapshot: bool = default }
+    Unreadable { property: Path, assumed: Option<String>, advice: String }
+    Pitfall { property: Path, note: String }
+    Delete { effect: String }
+}
