@@ -223,22 +223,35 @@ fn every_overlay_of_a_missing_type_is_listed() {
 #[test]
 fn rows_that_name_a_changed_path_or_type_are_listed() {
     let checkout = Checkout::accepting(&cage());
-    for (file, text) in [("name-limits", "[]"), ("sets", "rules: []"), ("equality", "[]")] {
+    let table = include_str!("../../../../cf-schemas/semantics/updates.yaml");
+    let rows = "\nkept:\n  # AWS::Zoo::Cage Code\n  \
+                - { type: AWS::Zoo::Cage, paths: [Lock/Code], source: s, evidence: seen }\n  \
+                - { type: AWS::Zoo::Cage, paths: [Zone], source: Code, evidence: seen }\n  \
+                - { type: AWS::Zoo::CageDoor, paths: [Code], source: s, evidence: seen }\n";
+    let line = table.lines().position(|line| line == "kept:").unwrap() + 3;
+    for (file, text) in [
+        (
+            "equality",
+            "- hint: case-insensitive\n  paths: [{ type: AWS::Zoo::Cage, path: Lock/Code }]\n  reason: r\n  link: l",
+        ),
+        ("name-limits", "- { type: AWS::Zoo::Cage, property: Zone, max: 3, link: Code }"),
+        ("sets", "rules:\n  - { names: [Code, AWS::Zoo::Cage/Zone], reason: r, link: l }"),
+        ("stable-outputs", "always: [code]\nfixed:\n  AWS::Zoo::Ant: [code]\n  AWS::Zoo::Cage: [code]\ndependent: {}"),
+        ("updates", &table.replacen("\nkept:\n", rows, 1)),
+    ] {
         checkout.write(&format!("cf-schemas/semantics/{file}.yaml"), text);
     }
-    let rows = "# AWS::Zoo::Cage Code\nrows:\n  - type: AWS::Zoo::Cage\n    paths: [Lock/Code]\n  - type: AWS::Zoo::Cage\n    \
-                paths: [Zone]\n    source: Code\n  - { type: AWS::Zoo::CageDoor, path: Code }\n";
-    checkout.write("cf-schemas/semantics/updates.yaml", rows);
     let listed = |schema: Value| {
-        Vec::from_iter(checkout.report(&schema).into_iter().filter(|line| line.contains("updates.yaml")))
+        let report = checkout.report(&schema);
+        Vec::from_iter(report.iter().filter_map(|line| Some(line.strip_prefix("- cf-schemas/semantics/")?.to_owned())))
     };
     assert_eq!(
         listed(edited(|schema| schema["definitions"]["Lock"]["properties"]["Code"] = json!({"type": "integer"}))),
-        [
-            "- cf-schemas/semantics/updates.yaml:3, for AWS::Zoo::Cage: Cage.lock/code: constraint relaxed, CageLock.code: type changed"
-        ]
+        ["equality.yaml:2", "stable-outputs.yaml:4", &format!("updates.yaml:{line}")].map(|place| {
+            format!("{place}, for AWS::Zoo::Cage: Cage.lock/code: constraint relaxed, CageLock.code: type changed")
+        })
     );
-    assert_eq!(listed(edited(|schema| schema["primaryIdentifier"] = json!(["/properties/Note"]))).len(), 2);
+    assert_eq!(listed(edited(|schema| schema["primaryIdentifier"] = json!(["/properties/Note"]))).len(), 6);
 }
 
 #[test]
