@@ -34,6 +34,8 @@ pub const ROLE_NOT_PROPAGATED: &[&str] = &[
     "for ecsinfrastructurerole",
     "permissions for: enhanced_monitoring",
     "is not a valid role to allow sns",
+    // A budget's action: https://github.com/go-to-k/cdkd/issues/6846
+    "required to assume [executionrole",
 ];
 
 /// A role cannot be assumed. Under AccessDenied this may concern the caller rather than a new role.
@@ -43,6 +45,8 @@ pub const ASSUME_ROLE_DENIED: &[&str] = &[
     "not authorized to perform assumerole",
     "not authorized to perform: assumerole",
     "unable to perform: sts:assumerole",
+    // DataSync: https://github.com/go-to-k/cdkd/issues/6576
+    "unable to perform sts:assumerole",
 ];
 
 /// Throttling that the handler reports under a generic code.
@@ -121,6 +125,8 @@ pub const TEMPORARY: &[&str] = &[
     "already in state: updating",
     // An AgentCore memory that is being created or updated.
     "is in transitional state",
+    // A VPC Lattice target group whose targets are draining: https://github.com/go-to-k/cdkd/issues/9083
+    "has targets registered with it",
     "marked disabled for mutation",
     "temporarily unavailable",
     "again later",
@@ -156,6 +162,10 @@ pub const POLICY_NOT_PROPAGATED: &[&str] = &[
     // hashicorp/terraform-provider-aws retries these: see its issue 14497, and lambdaweb/function_revision.go.
     "resource access policy specified for the cloudwatch logs",
     "grant the lambda service principal access",
+    // A DataSync location: https://github.com/go-to-k/cdkd/issues/6576
+    "location access test failed",
+    // A lifecycle hook: https://github.com/go-to-k/cdkd/issues/8050
+    "unable to publish test message",
 ];
 
 /// The subjects of a rejection that a recent write to IAM can explain.
@@ -209,6 +219,9 @@ pub const STILL_IN_USE: &[&str] = &[
     "still has",
     "has active",
 ];
+
+/// A listener uses the trust store or IAM server certificate to delete: <https://github.com/go-to-k/cdkd/issues/7887>.
+pub const USED_BY_LISTENER: &[&str] = &["trust store with arn", "is currently in use by arn:"];
 
 /// A name, range or slot belongs to a resource that is being deleted.
 pub const STILL_TAKEN: &[&str] = &[

@@ -11,7 +11,7 @@ use std::time::Duration;
 use lifecycle::cloud::Operation;
 use lifecycle::cloud::classify::ErrorClass;
 use lifecycle::cloud::message_patterns::{
-    DELETION_PROTECTED, DENIALS, INVALID_MODEL, NOT_SEEN_YET, STILL_IN_USE, STILL_TAKEN, contains_any,
+    DELETION_PROTECTED, DENIALS, INVALID_MODEL, NOT_SEEN_YET, STILL_IN_USE, STILL_TAKEN, USED_BY_LISTENER, contains_any,
 };
 use tokio::time::Instant;
 
@@ -22,6 +22,9 @@ use crate::cloud_control::api::Mutation;
 const MAX_AGE: Duration = Duration::from_secs(120);
 /// Network interfaces, attachments and associations take minutes to disappear.
 const RELEASE_WINDOW: Duration = Duration::from_secs(180);
+/// A Network Load Balancer releases what a deleted listener used after up to five minutes:
+/// <https://github.com/go-to-k/cdkd/issues/9831>.
+const LISTENER_RELEASE_WINDOW: Duration = Duration::from_secs(360);
 
 #[derive(Debug, Default)]
 pub(crate) struct Neighbors(Mutex<Changes>);
@@ -99,11 +102,15 @@ impl Changes {
         if class == ErrorClass::NotFound || contains_any(failed.message, DELETION_PROTECTED) {
             return None;
         }
+        let is_in_use = class == ErrorClass::ResourceConflict || contains_any(failed.message, STILL_IN_USE);
+        let may_be_released = is_in_use && failed.is_recent(self.released.as_ref());
+        if may_be_released && contains_any(failed.message, USED_BY_LISTENER) {
+            return Some(LISTENER_RELEASE_WINDOW);
+        }
         if failed.mentions(&self.deleted, failed.message) {
             return Some(RELEASE_WINDOW);
         }
-        let is_in_use = class == ErrorClass::ResourceConflict || contains_any(failed.message, STILL_IN_USE);
-        (is_in_use && failed.is_recent(self.released.as_ref())).then_some(PROPAGATION_WINDOW)
+        may_be_released.then_some(PROPAGATION_WINDOW)
     }
 
     /// For a reference to a new resource.

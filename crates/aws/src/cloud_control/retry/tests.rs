@@ -18,6 +18,8 @@ fn role_propagation_messages_are_recognized() {
         "Error in assuming access role arn:x",
         "unable to perform: sts:AssumeRole on resource: arn:x",
         "Kinesis Analytics Service doesn't have permissions to assume the provided role.",
+        "DataSync service was unable to perform sts:AssumeRole on arn:x",
+        "Budgets permission required to assume [ExecutionRole: arn:x].",
         "Invalid IamInstanceProfile: p",
         "Invalid parameter: Policy Error: PrincipalNotFound",
         "This resource policy contains an unsupported principal.",
@@ -151,6 +153,8 @@ fn retryable_failures() {
             Retry::Within(PROPAGATION_WINDOW),
         ),
         (create, "AccessDenied", "User u is not authorized to perform: sts:AssumeRole on x", false, Retry::No),
+        (create, "AccessDenied", "User u was unable to perform sts:AssumeRole on x", false, Retry::No),
+        (create, "InvalidRequest", "DataSync service was unable to perform sts:AssumeRole", true, Retry::No),
         (create, "InvalidRequest", "The role is not authorized to perform x:Y", false, Retry::No),
         (create, "InvalidRequest", "bad name", false, Retry::No),
         (create, "AlreadyExists", "", true, Retry::No),
@@ -171,6 +175,9 @@ fn passing_conditions_are_recognized_under_every_generic_code() {
         ("You must wait 60 seconds after deleting a queue before you can create another", PROPAGATION_WINDOW),
         ("Incorrect S3 bucket policy is detected for bucket: logs", SHORT_WINDOW),
         ("Unable to validate the following destination configurations", SHORT_WINDOW),
+        ("DataSync location access test failed: could not list the bucket", SHORT_WINDOW),
+        ("Unable to publish test message to notification target arn:x", SHORT_WINDOW),
+        ("TargetGroup has targets registered with it.", TEMPORARY_WINDOW),
     ] {
         for code in ["ResourceConflict", "GeneralServiceException", "InvalidRequest", "InvalidRequestException", ""] {
             assert_eq!(passing_condition(code, message), Retry::Within(window), "{code} {message}");
@@ -189,6 +196,7 @@ fn advice_to_fix_something_first_is_not_a_passing_condition() {
         ("GeneralServiceException", "User u is not authorized to perform: a:B. Try again later."),
         ("AlreadyExists", "The name is taken. Choose another or try again later."),
         ("InvalidRequest", "A secret with this name is already scheduled for deletion."),
+        ("InvalidRequest", "TargetGroup is in use by a service."),
     ] {
         assert_eq!(passing_condition(code, message), Retry::No, "{code} {message}");
     }

@@ -157,6 +157,23 @@ async fn a_delete_is_retried_while_aws_still_sees_a_deleted_neighbor() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_delete_outlasts_the_slow_release_by_a_listener() {
+    let failures =
+        |message: &str, count| format!("delete IN_PROGRESS\nstatus FAILED/InvalidRequest+20#{message}\n").repeat(count);
+    for message in [
+        "Trust store with ARN 'arn:x' is currently associated with a listener",
+        "Certificate: c is currently in use by arn:aws:elasticloadbalancing:eu-west-1:1:loadbalancer/net/n/1",
+    ] {
+        let (is_deleted, seconds) = delete_after_a_neighbor(&(failures(message, 60) + "delete SUCCESS"), 0).await;
+        assert!(is_deleted && seconds > 300.0, "{message}: {seconds}");
+        // Without a recent change, a listener that stays is the cause.
+        assert!(!delete_after_a_neighbor(&(failures(message, 1) + "get {}"), 121).await.0, "{message}");
+    }
+    let target_group = "Target group 'arn:aws:elasticloadbalancing:x' is currently in use by a listener or a rule";
+    assert_eq!(delete_after_a_neighbor(&(failures(target_group, 18) + "get {}"), 0).await, (false, 91.0));
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_create_is_retried_while_aws_does_not_see_a_new_neighbor() {
     for (failure, subnet, retried) in [
         ("InvalidRequest#The subnet ID 'subnet-1' does not exist", "", true),

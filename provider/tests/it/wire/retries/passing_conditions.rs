@@ -50,6 +50,15 @@ async fn updates_and_deletes_outlast_a_long_conflict() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn delete_of_a_target_group_waits_for_draining_targets() {
+    let failure = "delete IN_PROGRESS\nstatus FAILED/ResourceConflict+20#TargetGroup has targets registered with it.\n";
+    let harness = Harness::new(&format!("{}delete SUCCESS", failure.repeat(50)), 25);
+    harness.client.delete(&operation(HOUR), "tg-1", RecordedCreate::default()).await.unwrap();
+    assert!(harness.seconds() > 240.0, "{}", harness.seconds());
+    harness.calls();
+}
+
+#[tokio::test(start_paused = true)]
 async fn retries_end_with_the_window_or_the_deadline() {
     for (message, deadline, attempts, seconds) in [
         (BUSY, HOUR, 56, 300.0),
