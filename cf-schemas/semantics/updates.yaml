@@ -510,6 +510,12 @@ unchangeable:
     paths: [Password]
     source: aws-cloudformation/aws-cloudformation-resource-providers-connect@41031384 aws-connect-user UpdateHandler.java
     evidence: handler
+  # Cloud Control reports `ProviderConfigurationInput` as missing, even from an update that sends it.
+  - type: AWS::CredentialBroker::CredentialProvider
+    paths: [Name, ProviderConfigurationInput]
+    advice: revert the change, or declare a second credential provider
+    source: https://github.com/go-to-k/cdkd/issues/8934
+    evidence: seen
   - type: AWS::DynamoDB::GlobalTable
     paths: [TimeToLiveSpecification/AttributeName]
     when: TimeToLiveSpecification/Enabled

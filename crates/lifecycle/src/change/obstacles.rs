@@ -104,9 +104,7 @@ pub(crate) fn nested_unpatchable(resource: Resource, inputs: &Map) -> BTreeSet<S
 }
 
 fn may_have_unpatchable(marks: Cursor) -> bool {
-    marks.below(Mark::CreateOnly)
-        && !marks.covered(Mark::CreateOnly)
-        && (marks.covered(Mark::WriteOnly) || marks.below(Mark::WriteOnly))
+    [Mark::CreateOnly, Mark::WriteOnly].into_iter().all(|mark| marks.covered(mark) || marks.below(mark))
 }
 
 fn collect(place: Place, input: &Value, path: &str, found: &mut BTreeSet<String>) {
@@ -120,9 +118,14 @@ fn collect(place: Place, input: &Value, path: &str, found: &mut BTreeSet<String>
         }
         return;
     };
-    // An update omits a write-only object whose properties are all create-only.
-    let is_sent =
-        !place.is_write_only() || members.keys().any(|name| !object.member(name).1.marks.covered(Mark::CreateOnly));
+    let mut places = members.keys().map(|name| object.member(name).1);
+    let is_sent = match place.marks.covered(Mark::CreateOnly) {
+        // No patch adds a create-only object, but the read has its readable properties, as of an EMR cluster's Kerberos
+        // attributes: https://github.com/go-to-k/cdkd/issues/8140
+        true => places.any(|member| !member.is_write_only()),
+        // An update omits a write-only object whose properties are all create-only.
+        false => !place.is_write_only() || places.any(|member| !member.marks.covered(Mark::CreateOnly)),
+    };
     for property in object.properties.iter() {
         let Some(member) = present(members.get(property.name())) else { continue };
         let (place, path) = (object.place(property), format!("{path}.{}", property.name()));

@@ -83,6 +83,24 @@ fn unpatchable_types_warn() {
 }
 
 #[test]
+fn create_only_object_blocks_updates_only_if_a_read_returns_part_of_it() {
+    let warnings = |token: &str, name: &str, object: &Json, edited: &str, [old, new]: [Json; 2]| {
+        let inputs = |value: Json| json!({ name: object, edited: value });
+        let response = planned(resource(token), &inputs(old), &inputs(new), &json!({}));
+        assert!(response.replaces.is_empty() && response.detailed.contains_key(edited), "{response:?}");
+        response.warnings.join("\n")
+    };
+    let cluster = |name, object| warnings("emr:Cluster", name, &object, "stepConcurrencyLevel", [json!(1), json!(2)]);
+    let found = cluster("kerberosAttributes", json!({ "realm": "EC2.INTERNAL", "kdcAdminPassword": "p" }));
+    assert!(found.contains("AWS requires kerberosAttributes.kdcAdminPassword in every update"), "{found}");
+
+    assert_eq!(cluster("bootstrapActions", json!([{ "name": "a", "scriptBootstrapAction": { "path": "p" } }])), "");
+    let (template, source) =
+        ("elasticbeanstalk:ConfigurationTemplate", json!({ "applicationName": "a", "templateName": "t" }));
+    assert_eq!(warnings(template, "sourceConfiguration", &source, "description", [json!("a"), json!("b")]), "");
+}
+
+#[test]
 fn conditional_properties_of_known_types_may_replace() {
     let template = |version: &str| json!({ "launchTemplateId": "lt-1", "version": version });
     for (token, name, old, new) in [

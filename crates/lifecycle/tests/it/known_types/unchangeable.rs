@@ -126,6 +126,14 @@ async fn a_value_that_only_a_create_takes_warns_when_it_changes() {
 }
 
 #[tokio::test]
+async fn a_renamed_credential_provider_warns_but_its_pool_does_not() {
+    let (old, new) = (json!({"Name": "a"}), json!({"Name": "b"}));
+    let found = warnings("credentialbroker:CredentialProvider", &old, &new).await;
+    assert!(found.contains("cannot change name in place; revert the change, or declare a second"), "{found}");
+    assert_eq!(warnings("credentialbroker:CredentialProviderPool", &old, &new).await, "");
+}
+
+#[tokio::test]
 async fn a_first_visibility_warns_only_if_the_api_has_another() {
     let (program, live) = (json!({"name": "shop"}), json!({"Name": "shop", "Visibility": "GLOBAL"}));
     for history in HISTORIES {
