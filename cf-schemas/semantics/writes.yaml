@@ -267,10 +267,10 @@ delete-only:
     evidence: handler
   - type: AWS::Synthetics::Canary
     property: deleteLambdaResourcesOnCanaryDeletion
-    assumed: "false"
-    advice: use `provisionedResourceCleanup` instead
-    source: aws-cloudformation/aws-cloudformation-resource-providers-synthetics@6e61289f aws-synthetics-canary DeleteHandler.java
-    evidence: handler
+    assumed: "true"
+    advice: the canary's function is deleted too, unless `provisionedResourceCleanup` is `OFF`
+    source: https://github.com/go-to-k/cdkd/issues/7515
+    evidence: seen
 
 # Inputs that are needed to find the resource but are not part of its identifier. With another value than `assumed`,
 # the create succeeds, and every read and delete answers NotFound.
@@ -333,6 +333,13 @@ pitfalls:
       **Write numbers as strings**, such as `"30"`. AWS rejects a number with a misleading error about blank spaces.
     source: "go-to-k/cdk-real-drift#389"
     evidence: seen
+  - type: AWS::Detective::Graph
+    property: autoEnableMembers
+    note: >-
+      **Cloud Control cannot read or update a graph in an account outside an organization**, whatever this input is. Use
+      `aws:detective:Graph` of the classic provider there.
+    source: https://github.com/go-to-k/cdkd/issues/8999
+    evidence: seen
   - type: AWS::DynamoDB::GlobalTable
     property: globalSecondaryIndexes
     note: AWS rejects a new key schema or projection for an existing index. Add an index with another name instead.
@@ -378,6 +385,13 @@ pitfalls:
     property: listenerAttributes
     note: An attribute that you remove keeps its last value in AWS. Set it to its default instead.
     source: https://github.com/go-to-k/cdkd/issues/4679
+    evidence: seen
+  - type: AWS::GlobalAccelerator::CrossAccountAttachment
+    property: tags
+    note: >-
+      A read returns no tags, and a tag that you remove stays in AWS. Remove it with
+      `aws globalaccelerator untag-resource` too.
+    source: https://github.com/go-to-k/cdkd/issues/8876
     evidence: seen
   - type: AWS::IAM::OIDCProvider
     property: thumbprintList
@@ -460,6 +474,13 @@ pitfalls:
     note: AWS rejects the removal of this input. Set it to the default, `true`, instead.
     source: "go-to-k/cdk-real-drift#1630"
     evidence: seen
+  - type: AWS::Wisdom::MessageTemplate
+    property: messageTemplateAttachments
+    note: >-
+      Every update uploads the attachments again, and fails on a name that is in use after it has applied the other
+      changes. Give each attachment a new `attachmentName` in the same edit.
+    source: https://github.com/go-to-k/cdkd/issues/8140
+    evidence: seen
 
 # Types that copy another resource when they are created. The description advises `replacementTrigger` if AWS assigns the
 # id, and `advice`. Types whose name ends in Snapshot or Backup need no row.
@@ -526,21 +547,41 @@ deletes:
     effect: only deregisters the revision, which AWS keeps for 180 days
     source: Batch API reference, DeregisterJobDefinition
     evidence: inferred
+  - type: AWS::CloudFormation::StackSet
+    effect: does not remove the stack instances, and AWS deletes only an empty stack set; run `aws cloudformation delete-stack-instances` first
+    source: https://github.com/go-to-k/cdkd/issues/9771
+    evidence: inferred
   - type: AWS::CloudTrail::EventDataStore
     effect: leaves the store pending deletion for seven days
     source: CloudTrail API reference, DeleteEventDataStore
     evidence: inferred
+  - type: AWS::DocDB::DBCluster
+    effect: takes no final snapshot, and also deletes the secret of a managed password
+    source: https://github.com/go-to-k/cdkd/issues/8543
+    evidence: seen
   - type: AWS::EC2::Volume
     effect: sometimes leaves a snapshot, which is not in the state, and can then take over 15 minutes; do not rely on one
     source: https://github.com/go-to-k/cdkd/issues/3455
+    evidence: seen
+  - type: AWS::ECR::ReplicationConfiguration
+    effect: leaves the replicated repositories and their images in each destination
+    source: https://github.com/go-to-k/cdkd/issues/8546
     evidence: seen
   - type: AWS::ECS::TaskDefinition
     effect: only deregisters the revision, which stays as `INACTIVE`
     source: ECS API reference, DeregisterTaskDefinition
     evidence: inferred
+  - type: AWS::EFS::FileSystem
+    effect: leaves a file system that its replication created, which is not in the state, and which is billed until you delete it
+    source: https://github.com/go-to-k/cdkd/issues/8546
+    evidence: seen
   - type: AWS::ElastiCache::CacheCluster
     effect: takes no final snapshot
     source: https://github.com/go-to-k/cdkd/issues/4029
+    evidence: seen
+  - type: AWS::IAM::VirtualMFADevice
+    effect: does not deactivate the device, and AWS deletes only an unassigned one; run `aws iam deactivate-mfa-device` first
+    source: https://github.com/go-to-k/cdkd/issues/8172
     evidence: seen
   - type: AWS::KMS::Key
     effect: leaves the key unusable and pending deletion for 30 days
@@ -554,6 +595,10 @@ deletes:
     effect: takes no final snapshot
     source: aws-cloudformation/aws-cloudformation-resource-providers-lightsail@1f83e5a8 aws-lightsail-database Translator.java
     evidence: handler
+  - type: AWS::Logs::Integration
+    effect: leaves the OpenSearch Serverless collection with its policies and its data source, and the collection is billed until you delete it
+    source: https://github.com/go-to-k/cdkd/issues/8232
+    evidence: seen
   - type: AWS::Neptune::DBCluster
     effect: always takes a final snapshot, which is not in the state, and which is billed until you delete it
     source: https://github.com/go-to-k/cdkd/issues/4029
@@ -582,6 +627,10 @@ deletes:
     effect: leaves the archive inaccessible and pending deletion for 30 days
     source: Mail Manager API reference, DeleteArchive
     evidence: inferred
+  - type: AWS::SageMaker::Domain
+    effect: leaves the EFS file system with the home directories, which is billed until you delete it, and two security groups for NFS
+    source: https://github.com/go-to-k/cdkd/issues/7126
+    evidence: seen
   - type: AWS::SageMaker::ProcessingJob
     effect: only stops the job and removes its tags
     source: the type's documentation
@@ -594,3 +643,7 @@ deletes:
     effect: only cancels the profile, which stays listed
     source: Signer API reference, CancelSigningProfile
     evidence: inferred
+  - type: AWS::Synthetics::Canary
+    effect: leaves the Lambda layer versions of the canary's earlier code
+    source: https://github.com/go-to-k/cdkd/issues/8232
+    evidence: seen

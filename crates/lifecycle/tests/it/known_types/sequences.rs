@@ -176,6 +176,15 @@ async fn an_input_for_the_delete_handler_is_reported_when_it_is_set() {
 }
 
 #[tokio::test]
+async fn a_canary_warns_only_if_it_asks_to_keep_its_function() {
+    for deletes in [true, false] {
+        let program = json!({ "deleteLambdaResourcesOnCanaryDeletion": deletes });
+        let warnings = Deployment::created("synthetics:Canary", &program, &json!({})).await.warnings();
+        assert_eq!(warnings.contains("unless `provisionedResourceCleanup` is `OFF`"), !deletes, "{warnings}");
+    }
+}
+
+#[tokio::test]
 async fn an_input_that_hides_the_resource_is_reported_before_the_update() {
     for (group, is_reported) in [("batch", true), ("default", false)] {
         let mut schedule = Deployment::created("scheduler:Schedule", &json!({}), &json!({})).await;

@@ -71,6 +71,7 @@ fn delete_option_of_the_classic_provider_is_rejected_with_the_effect_of_a_delete
         ("rds:DbInstance", "skipFinalSnapshot", ", which always takes a final snapshot, except of a read replica"),
         ("rds:DbCluster", "finalSnapshotIdentifier", ", which always takes a final snapshot"),
         ("redshift:Cluster", "skip_final_snapshot", ", which takes no final snapshot"),
+        ("docdb:DbCluster", "skipFinalSnapshot", ", which takes no final snapshot"),
         ("secretsmanager:Secret", "recoveryWindowInDays", ", which is permanent"),
         ("logs:LogGroup", "skipDestroy", "; remove the input, and use the resource option `retainOnDelete`"),
     ] {
