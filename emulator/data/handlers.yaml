@@ -1,4 +1,5 @@
 # Writes that AWS's handlers reject or ignore although the schema allows them, and values that only reads add.
+# removals.tsv has the removals that they ignore or reject.
 # emulator/docs/realistic-models.md has their limits. The provider's tables in cf-schemas/semantics/ are written
 # separately, so that each checks the other. An error code that a source does not give is assumed to be InvalidRequest.
 #
@@ -9,8 +10,12 @@
 # when       Conditions, which must all hold; README.md in this folder has their format. `blocks` ignores them.
 # siblings   Like `when`, but relative to each object that has the property, such as one list item. `keep`, `ignore`,
 #            `blocks` and `stack-template` ignore them.
-# tags-only  `true` restricts a rule to the updates that change nothing but `Tags`, and `false` to the others.
-# matching   A pattern that restricts `reject`, `not-found` and `contents` to some values.
+# tags-only  `true` restricts a rule to the updates that change nothing but the tags, and `false` to the others.
+# changed    Pointers. In an update, the rule applies only if one of them differs from the read.
+# unchanged  Pointers. In an update, the rule applies only if none of them differs from the read.
+# repeated   With `true`, the rule applies in an update only if the top-level property that contains one of `paths` is
+#            sent as it is stored.
+# matching   A pattern that restricts `derive`, `reject`, `not-found` and `contents` to some values.
 # always     With `true`, the rule applies in every profile, as most that keep a write-only value do.
 # source     The report or reference.
 # evidence   `seen` on AWS, or `inferred`.
@@ -22,9 +27,15 @@
 #     next to that property. A web ACL has `Description: ""`, which fails its next update.
 # echo-json: POINTER
 #     Reads return that write-only document, serialized, for a missing property.
+# echo-yaml: POINTER
+#     The property is a YAML document, and reads return only this part of it, as JSON.
 # derive: VALUE
 #     Like `echo`, but a string that starts with `/` is a pointer into the stored object that has the property.
 #     A listener rule's condition gets its `Values` from `/PathPatternConfig/Values`.
+# copy: {of, undoes, value}
+#     Reads return a copy of the property `of`, or the length of that list, if the property is missing, empty or 0.
+#     `value` is the copy's template, as in `derive`. An update that sends the copy back undoes an `edit` of the
+#     original, or its `removal`, as `undoes` lists.
 # stack-template
 #     Reads mask the `NoEcho` parameters of that template as `****`, and return its outputs. An update that keeps a mask
 #     stores it.
@@ -32,9 +43,11 @@
 #     A create or update (or only the one in `on`) fails if its model has the property. `code` defaults to
 #     InvalidRequest.
 # keep
-#     An update without the property, or with `{}`, preserves the stored value, as for a role's `MaxSessionDuration`.
+#     An update without the property, or with `{}`, preserves the stored value, as for a database's password.
 # ignore
 #     An update succeeds without changing the property.
+# side-effect: TEXT
+#     An update that has the property also does this. The admin API lists it in the request's `sideEffects`.
 # not-found
 #     The create succeeds, but reads, updates and deletes report NotFound, as for a schedule outside the default group.
 # contents: {message}
@@ -50,11 +63,43 @@ AWS::AmazonMQ::Broker:
     always: true
     source: go-to-k/cdkd#6788
     evidence: seen
-
-AWS::ApiGateway::RestApi:
-  - paths: [/DisableExecuteApiEndpoint, /ApiKeySourceType]
+  - paths: [/Users]
+    when: [{ path: /EngineType, is: RABBITMQ }]
+    repeated: true
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#9953
+    evidence: seen
+  - paths: [/Users]
+    when: [{ path: /EngineType, is: RABBITMQ }]
     then: keep
-    source: &removal-has-no-effect go-to-k/cdk-real-drift, src/revert/plan.ts (REVERT_SET_DEFAULT_PATHS)
+    always: true
+    source: go-to-k/cdkd#9953
+    evidence: seen
+  - paths: [/LdapServerMetadata]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/LdapServerMetadata/ServiceAccountPassword]
+    then: { side-effect: reboots the broker }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/Users]
+    then: { side-effect: reboots the broker }
+    source: go-to-k/cdkd#6788
+    evidence: seen
+
+AWS::Amplify::App:
+  - paths: [/CustomHeaders]
+    then: { echo-yaml: /customHeaders }
+    source: go-to-k/cdkd#8168
+    evidence: seen
+  - paths: [/CustomHeaders]
+    matching: ^\[
+    then:
+      reject: { on: update, message: "Invalid spec, yaml parsing error: Invalid spec, top level must be key value pairs" }
+    source: go-to-k/cdkd#8168
     evidence: seen
 
 AWS::ApiGatewayV2::Api:
@@ -75,10 +120,6 @@ AWS::ApiGatewayV2::Api:
     always: true
     source: go-to-k/cdkd#5260
     evidence: seen
-  - paths: [/DisableExecuteApiEndpoint]
-    then: keep
-    source: *removal-has-no-effect
-    evidence: seen
 
 AWS::AppFabric::AppAuthorization:
   - paths: [/Credential]
@@ -86,6 +127,107 @@ AWS::AppFabric::AppAuthorization:
     then: ignore
     always: true
     source: go-to-k/cdkd#6788
+    evidence: seen
+
+AWS::AppSync::FunctionConfiguration:
+  - paths: [/Code]
+    when: [{ path: /CodeS3Location, present: true }]
+    then: { echo: { value: the content of the S3 object } }
+    source: go-to-k/cdkd#8046
+    evidence: seen
+  - paths: [/Code]
+    when: [{ path: /CodeS3Location, present: true }]
+    then: { reject: { message: "Cannot set both the Code and the CodeS3Location." } }
+    source: go-to-k/cdkd#8046
+    evidence: seen
+  - paths: [/RequestMappingTemplate]
+    when: [{ path: /RequestMappingTemplateS3Location, present: true }]
+    then: { echo: { value: the content of the S3 object } }
+    source: go-to-k/cdkd#8046
+    evidence: seen
+  - paths: [/RequestMappingTemplate]
+    when: [{ path: /RequestMappingTemplateS3Location, present: true }]
+    then:
+      reject: { message: "Cannot set both the RequestMappingTemplate and the RequestMappingTemplateS3Location." }
+    source: go-to-k/cdkd#8046
+    evidence: seen
+  - paths: [/ResponseMappingTemplate]
+    when: [{ path: /ResponseMappingTemplateS3Location, present: true }]
+    then: { echo: { value: the content of the S3 object } }
+    source: go-to-k/cdkd#8046
+    evidence: seen
+  - paths: [/ResponseMappingTemplate]
+    when: [{ path: /ResponseMappingTemplateS3Location, present: true }]
+    then:
+      reject: { message: "Cannot set both the ResponseMappingTemplate and the ResponseMappingTemplateS3Location." }
+    source: go-to-k/cdkd#8046
+    evidence: seen
+
+AWS::AppSync::Resolver:
+  - paths: [/Code]
+    when: [{ path: /CodeS3Location, present: true }]
+    then: { echo: { value: the content of the S3 object } }
+    source: go-to-k/cdkd#8644
+    evidence: seen
+  - paths: [/Code]
+    when: [{ path: /CodeS3Location, present: true }]
+    then: { reject: { message: "Cannot set both the Code and the CodeS3Location." } }
+    source: go-to-k/cdkd#8644
+    evidence: seen
+  - paths: [/RequestMappingTemplate]
+    when: [{ path: /RequestMappingTemplateS3Location, present: true }]
+    then: { echo: { value: the content of the S3 object } }
+    source: go-to-k/cdkd#8644
+    evidence: seen
+  - paths: [/RequestMappingTemplate]
+    when: [{ path: /RequestMappingTemplateS3Location, present: true }]
+    then:
+      reject: { message: "Cannot set both the RequestMappingTemplate and the RequestMappingTemplateS3Location." }
+    source: go-to-k/cdkd#8644
+    evidence: seen
+  - paths: [/ResponseMappingTemplate]
+    when: [{ path: /ResponseMappingTemplateS3Location, present: true }]
+    then: { echo: { value: the content of the S3 object } }
+    source: go-to-k/cdkd#8644
+    evidence: seen
+  - paths: [/ResponseMappingTemplate]
+    when: [{ path: /ResponseMappingTemplateS3Location, present: true }]
+    then:
+      reject: { message: "Cannot set both the ResponseMappingTemplate and the ResponseMappingTemplateS3Location." }
+    source: go-to-k/cdkd#8644
+    evidence: seen
+
+AWS::AutoScaling::ScalingPolicy:
+  - paths: [/MetricAggregationType]
+    when: [{ path: /PolicyType, is: StepScaling }]
+    then: { echo: { value: Average } }
+    source: go-to-k/cdkd#9105
+    evidence: seen
+  - paths: [/MetricAggregationType]
+    when: [{ path: /PolicyType, is: SimpleScaling }]
+    changed: [/PolicyType]
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#9105
+    evidence: seen
+
+AWS::AutoScaling::ScheduledAction:
+  # recorded-facts.tsv fills in this string.
+  - paths: [/EndTime]
+    matching: ^null$
+    then: { reject: { on: update, message: "Text 'null' could not be parsed" } }
+    source: go-to-k/cdkd#7212
+    evidence: seen
+
+AWS::Backup::BackupVault:
+  - paths: [/LockConfiguration]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/LockConfiguration/ChangeableForDays]
+    then: { side-effect: restarts the grace period }
+    source: go-to-k/cdkd#8485
     evidence: seen
 
 AWS::Batch::ComputeEnvironment:
@@ -101,6 +243,54 @@ AWS::Batch::ComputeEnvironment:
     always: true
     source: go-to-k/cdkd#6822
     evidence: seen
+  - paths: [/ComputeResources/UpdateToLatestImageVersion]
+    when: [{ path: /ComputeResources/AllocationStrategy, is: BEST_FIT }]
+    repeated: true
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/ComputeResources/UpdateToLatestImageVersion]
+    when: [{ path: /ComputeResources/AllocationStrategy, is: BEST_FIT }]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+
+AWS::Batch::JobDefinition:
+  - paths: [/ContainerProperties/FargatePlatformConfiguration]
+    when: [{ path: /PlatformCapabilities/*, is: FARGATE }]
+    then: { echo: { value: { PlatformVersion: LATEST } } }
+    source: go-to-k/cdkd#8165
+    evidence: seen
+  - paths: [/ContainerProperties/FargatePlatformConfiguration]
+    when: [{ path: /PlatformCapabilities/*, absent: true }]
+    changed: [/PlatformCapabilities]
+    then: { reject: { on: update, message: "fargatePlatformConfiguration not applicable for EC2" } }
+    source: go-to-k/cdkd#8165
+    evidence: seen
+  - paths: [/EcsProperties/TaskProperties/*/PlatformVersion]
+    when: [{ path: /PlatformCapabilities/*, is: FARGATE }]
+    then: { echo: { value: LATEST } }
+    source: go-to-k/cdkd#8165
+    evidence: seen
+  - paths: [/EcsProperties/TaskProperties/*/PlatformVersion]
+    when: [{ path: /PlatformCapabilities/*, absent: true }]
+    changed: [/PlatformCapabilities]
+    then: { reject: { on: update, message: "platformVersion not applicable for EC2" } }
+    source: go-to-k/cdkd#8165
+    evidence: seen
+
+AWS::Bedrock::Flow:
+  - paths: [/Definition]
+    when: [{ path: /DefinitionString, present: true }]
+    then: { echo: { value: { Nodes: [], Connections: [] } } }
+    source: go-to-k/cdkd#6819
+    evidence: seen
+  - paths: [/Definition]
+    when: [{ path: /DefinitionString, present: true }]
+    then: { reject: {} }
+    source: go-to-k/cdkd#6819
+    evidence: seen
 
 AWS::Bedrock::Guardrail:
   - paths: [/SensitiveInformationPolicyConfig/RegexesConfig]
@@ -115,6 +305,10 @@ AWS::BedrockAgentCore::ApiKeyCredentialProvider:
     always: true
     source: go-to-k/cdkd#6788
     evidence: seen
+  - paths: [/ApiKey]
+    then: { side-effect: writes the secret }
+    source: go-to-k/cdkd#6788
+    evidence: seen
 
 AWS::BedrockAgentCore::OAuth2CredentialProvider:
   - paths: [/Oauth2ProviderConfigInput]
@@ -122,6 +316,32 @@ AWS::BedrockAgentCore::OAuth2CredentialProvider:
     then: ignore
     always: true
     source: go-to-k/cdkd#6788
+    evidence: seen
+  - paths: [/Oauth2ProviderConfigInput]
+    then: { side-effect: writes the secret }
+    source: go-to-k/cdkd#6788
+    evidence: seen
+
+AWS::Cassandra::Keyspace:
+  - paths: [/ReplicationSpecification/RegionList]
+    repeated: true
+    then: { reject: { on: update, message: "No new replication region provided." } }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/ReplicationSpecification/RegionList]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+
+AWS::Cassandra::Table:
+  - paths: [/WarmThroughput/ReadUnitsPerSecond]
+    matching: ^(\d{1,4}|1[01]\d{3})$
+    when: [{ path: /BillingMode, absent: true }]
+    changed: [/BillingMode]
+    then:
+      reject: { on: update, message: "WarmThroughput ReadUnitsPerSecond cannot be less than on-demand default (12000)" }
+    source: go-to-k/cdkd#8078
     evidence: seen
 
 AWS::CloudFormation::Stack:
@@ -147,6 +367,11 @@ AWS::CloudFront::Distribution:
         message: IamCertificateId or AcmCertificateArn can be specified only if SslSupportMethod must also be specified and vice-versa
     source: go-to-k/cdk-real-drift, src/revert/writers.ts
     evidence: seen
+  - paths: [/DistributionConfig/ViewerCertificate/SslSupportMethod]
+    siblings: [{ path: /CloudFrontDefaultCertificate, is: true }]
+    then: { echo: { value: vip } }
+    source: go-to-k/cdkd#8337
+    evidence: seen
 
 AWS::CloudFront::KeyValueStore:
   - paths: [/ImportSource]
@@ -160,21 +385,40 @@ AWS::CloudFront::KeyValueStore:
     evidence: seen
 
 AWS::CloudFront::ResponseHeadersPolicy:
-  - paths: [/ResponseHeadersPolicyConfig/SecurityHeadersConfig/ContentSecurityPolicy]
+  - paths:
+      - /ResponseHeadersPolicyConfig/SecurityHeadersConfig/ContentSecurityPolicy
+      - /ResponseHeadersPolicyConfig/SecurityHeadersConfig/ContentTypeOptions
     then: { echo: { value: {} } }
-    source: go-to-k/cdk-real-drift, test corpus
+    source: go-to-k/cdk-real-drift, test corpus; go-to-k/cdkd#7212
     evidence: seen
 
 AWS::Cognito::UserPool:
-  - paths: [/DeletionProtection, /Policies]
-    then: keep
-    source: *removal-has-no-effect
+  - paths: [/AcrConfiguration]
+    then:
+      echo:
+        value:
+          Level1: { AcrValue: "urn:cognito:loa:1" }
+          Level2: { AcrValue: "urn:cognito:loa:2" }
+          Level3: { AcrValue: "urn:cognito:loa:3" }
+          Level4: { AcrValue: "urn:cognito:loa:4" }
+    source: go-to-k/cdkd#8645
     evidence: seen
-
-AWS::Cognito::UserPoolClient:
-  - paths: [/RefreshTokenValidity, /EnableTokenRevocation, /AuthSessionValidity]
-    then: keep
-    source: *removal-has-no-effect
+  - paths: [/AcrConfiguration]
+    when: [{ path: /UserPoolTier, is: LITE }]
+    then: { reject: {} }
+    source: go-to-k/cdkd#8645
+    evidence: seen
+  - paths: [/VerificationMessageTemplate/EmailMessage]
+    then: { copy: { of: /EmailVerificationMessage, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
+    evidence: seen
+  - paths: [/VerificationMessageTemplate/EmailSubject]
+    then: { copy: { of: /EmailVerificationSubject, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
+    evidence: seen
+  - paths: [/VerificationMessageTemplate/SmsMessage]
+    then: { copy: { of: /SmsVerificationMessage, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
     evidence: seen
 
 AWS::Connect::User:
@@ -188,6 +432,28 @@ AWS::Connect::User:
     then: { echo: { value: [{ Channel: VOICE }] } }
     source: go-to-k/cdkd#6820
     evidence: seen
+  - paths: [/Password]
+    repeated: true
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#6788
+    evidence: seen
+  - paths: [/AutoAcceptConfigs]
+    then:
+      copy: { of: /PhoneConfig/AutoAccept, undoes: [removal], value: [{ Channel: VOICE, AutoAccept: /PhoneConfig/AutoAccept }] }
+    source: go-to-k/cdkd#8876
+    evidence: seen
+
+AWS::Connect::Workspace:
+  - paths: [/Media]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/Media/*/Source]
+    then: { side-effect: imports the media again }
+    source: go-to-k/cdkd#8485
+    evidence: seen
 
 AWS::DataSync::LocationAzureBlob:
   - paths: [/AzureBlobSasConfiguration]
@@ -195,6 +461,18 @@ AWS::DataSync::LocationAzureBlob:
     then: ignore
     always: true
     source: go-to-k/cdkd#6788
+    evidence: seen
+
+AWS::DataSync::LocationFSxONTAP:
+  - paths: [/Protocol]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/Protocol/SMB/Password]
+    then: { side-effect: adds a secret version }
+    source: go-to-k/cdkd#8485
     evidence: seen
 
 AWS::DataSync::Task:
@@ -207,6 +485,10 @@ AWS::DataSync::Task:
     then: { reject: { on: update, message: "Value null at 'schedule.scheduleExpression' failed to satisfy constraint" } }
     source: go-to-k/cdkd#6676
     evidence: seen
+  - paths: [/Schedule]
+    then: { echo: { value: {} } }
+    source: go-to-k/cdkd#6676
+    evidence: seen
 
 AWS::DMS::Endpoint:
   - paths: [/Password]
@@ -215,6 +497,78 @@ AWS::DMS::Endpoint:
     always: true
     source: go-to-k/cdkd#6788
     evidence: seen
+  - paths:
+      - /DocDbSettings
+      - /GcpMySQLSettings
+      - /KafkaSettings
+      - /MicrosoftSqlServerSettings
+      - /MongoDbSettings
+      - /OracleSettings
+      - /RedisSettings
+      - /RedshiftSettings
+      - /S3Settings
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths:
+      - /DocDbSettings/SecretsManagerSecretId
+      - /GcpMySQLSettings/Password
+      - /KafkaSettings/SaslPassword
+      - /MicrosoftSqlServerSettings/Password
+      - /MongoDbSettings/Password
+      - /OracleSettings/AsmPassword
+      - /RedisSettings/AuthPassword
+      - /RedshiftSettings/TruncateColumns
+      - /S3Settings/ServerSideEncryptionKmsKeyId
+    then: { side-effect: modifies the endpoint }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/Password]
+    then: { side-effect: sets the password }
+    source: go-to-k/cdkd#6788
+    evidence: seen
+  - paths: [/DatabaseName]
+    when: [{ path: /EngineName, is: sqlserver }]
+    then: { copy: { of: /MicrosoftSqlServerSettings/DatabaseName, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
+    evidence: seen
+  - paths: [/Port]
+    when: [{ path: /EngineName, is: sqlserver }]
+    then: { copy: { of: /MicrosoftSqlServerSettings/Port, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
+    evidence: seen
+  - paths: [/ServerName]
+    when: [{ path: /EngineName, is: sqlserver }]
+    then: { copy: { of: /MicrosoftSqlServerSettings/ServerName, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
+    evidence: seen
+  - paths: [/Username]
+    when: [{ path: /EngineName, is: sqlserver }]
+    then: { copy: { of: /MicrosoftSqlServerSettings/Username, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
+    evidence: seen
+  - paths: [/DatabaseName]
+    when: [{ path: /EngineName, is: mongodb }]
+    then: { copy: { of: /MongoDbSettings/DatabaseName, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
+    evidence: seen
+  - paths: [/Port]
+    when: [{ path: /EngineName, is: mongodb }]
+    then: { copy: { of: /MongoDbSettings/Port, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
+    evidence: seen
+  - paths: [/ServerName]
+    when: [{ path: /EngineName, is: mongodb }]
+    then: { copy: { of: /MongoDbSettings/ServerName, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
+    evidence: seen
+  - paths: [/Username]
+    when: [{ path: /EngineName, is: mongodb }]
+    then: { copy: { of: /MongoDbSettings/Username, undoes: [edit] } }
+    source: go-to-k/cdkd#9692
+    evidence: seen
 
 AWS::DocDB::DBCluster:
   - paths: [/MasterUserPassword]
@@ -222,6 +576,17 @@ AWS::DocDB::DBCluster:
     always: true
     source: DocumentDB API reference, ModifyDBCluster
     evidence: inferred
+  - paths: [/MasterUserSecretKmsKeyId]
+    when: [{ path: /ManageMasterUserPassword, is: true }]
+    then: { echo: { value: "arn:aws:kms:us-east-1:123456789012:key/00000000-0000-4000-8000-000000000000" } }
+    source: go-to-k/cdkd#8759
+    evidence: seen
+  - paths: [/MasterUserSecretKmsKeyId]
+    when: [{ path: /RotateMasterUserPassword, is: true }]
+    then:
+      reject: { on: update, message: "A ManageMasterUserPassword value is required when MasterUserSecretKmsKeyId is specified" }
+    source: go-to-k/cdkd#8759
+    evidence: seen
 
 AWS::DocDBElastic::Cluster:
   - paths: [/AdminUserPassword]
@@ -229,6 +594,26 @@ AWS::DocDBElastic::Cluster:
     always: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-docdbelastic, cluster/RequestTranslator.java
     evidence: inferred
+  - paths: [/AdminUserPassword]
+    then: { side-effect: sets the password }
+    source: go-to-k/cdkd#6788
+    evidence: seen
+
+AWS::DynamoDB::GlobalTable:
+  # The schema lacks this member.
+  - paths: [/Replicas/*/GlobalTableSettingsReplicationMode]
+    then: { echo: { value: ENABLED_WITH_OVERRIDES } }
+    source: go-to-k/cdkd#8334
+    evidence: seen
+  - paths: [/WriteProvisionedThroughputSettings/WriteCapacityAutoScalingSettings/SeedCapacity]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/WriteProvisionedThroughputSettings/WriteCapacityAutoScalingSettings/SeedCapacity]
+    then: { side-effect: resets the scaling targets }
+    source: go-to-k/cdkd#8485
+    evidence: seen
 
 AWS::EC2::CapacityReservation:
   - paths: [/EndDate]
@@ -237,10 +622,49 @@ AWS::EC2::CapacityReservation:
     source: go-to-k/cdk-real-drift, src/revert/plan.ts
     evidence: seen
 
-AWS::EC2::Instance:
-  - paths: [/MetadataOptions]
-    then: keep
-    source: *removal-has-no-effect
+AWS::EC2::NetworkInterface:
+  # AWS objects to the secondary addresses that it has assigned. The emulator assigns none, so it rejects any list.
+  - paths: [/PrivateIpAddresses]
+    when: [{ path: /SecondaryPrivateIpAddressCount, present: true }]
+    changed: [/SecondaryPrivateIpAddressCount]
+    unchanged: [/PrivateIpAddresses]
+    then:
+      reject: { on: update, message: "The count can only be assigned when no secondary private IP address is specified in PrivateIpAddresses" }
+    source: go-to-k/cdkd, cc-read-model-rows.ts
+    evidence: seen
+  - paths: [/Ipv4Prefixes]
+    then: { copy: { of: /Ipv4PrefixCount, undoes: [edit, removal], value: [{ Ipv4Prefix: 10.0.0.16/28 }] } }
+    source: go-to-k/cdkd#9322
+    evidence: seen
+  - paths: [/Ipv6Prefixes]
+    then: { copy: { of: /Ipv6PrefixCount, undoes: [edit, removal], value: [{ Ipv6Prefix: "2001:db8::/80" }] } }
+    source: go-to-k/cdkd#9322
+    evidence: seen
+  - paths: [/Ipv4PrefixCount]
+    then: { copy: { of: /Ipv4Prefixes, undoes: [removal] } }
+    source: go-to-k/cdkd#8040
+    evidence: seen
+  - paths: [/Ipv6PrefixCount]
+    then: { copy: { of: /Ipv6Prefixes, undoes: [removal] } }
+    source: go-to-k/cdkd#8040
+    evidence: seen
+  - paths: [/Ipv6AddressCount]
+    then: { copy: { of: /Ipv6Addresses, undoes: [removal] } }
+    source: go-to-k/cdkd#8040
+    evidence: seen
+
+AWS::EC2::Route:
+  - paths: [/GatewayId]
+    matching: ^vpce-
+    then: { derive: /VpcEndpointId }
+    source: go-to-k/cdkd, cc-read-model-rows.ts
+    evidence: seen
+  - paths: [/GatewayId]
+    matching: ^vpce-
+    changed: [/VpcEndpointId]
+    unchanged: [/GatewayId]
+    then: { reject: { on: update, message: "The request must contain exactly one target" } }
+    source: go-to-k/cdkd, cc-read-model-rows.ts
     evidence: seen
 
 AWS::EC2::SecurityGroup:
@@ -250,11 +674,15 @@ AWS::EC2::SecurityGroup:
       reject: { on: create, message: "Value for parameter GroupName is invalid. Group names may not be in the format sg-*." }
     source: EC2 API reference, CreateSecurityGroup
     evidence: inferred
-
-AWS::EC2::Subnet:
-  - paths: [/EnableDns64, /PrivateDnsNameOptionsOnLaunch]
-    then: keep
-    source: go-to-k/cdk-real-drift#651
+  - paths: [/SecurityGroupIngress]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/SecurityGroupIngress/*/SourceSecurityGroupName]
+    then: { side-effect: revokes and adds the rule }
+    source: go-to-k/cdkd#8485
     evidence: seen
 
 AWS::EC2::TransitGatewayAttachment: &attachment
@@ -279,17 +707,19 @@ AWS::EC2::Volume:
     evidence: seen
   - paths: [/Iops]
     when: [{ path: /VolumeType, is: [gp2, standard, st1, sc1] }]
+    tags-only: false
     then: { reject: { message: "The parameter iops is not supported for this volume type." } }
-    source: go-to-k/cdk-real-drift#1717
+    source: go-to-k/cdk-real-drift#1717; go-to-k/cdkd#7237; go-to-k/cdkd#8380
     evidence: seen
   - paths: [/Throughput]
     when: [{ path: /VolumeType, is: [gp2, standard, st1, sc1, io1, io2] }]
     then: { reject: { message: "The parameter throughput is not supported for this volume type." } }
     source: go-to-k/cdk-real-drift#1717
     evidence: seen
-  - paths: [/VolumeType]
-    then: keep
-    source: *removal-has-no-effect
+  - paths: [/Iops]
+    when: [{ path: /VolumeType, is: gp2 }]
+    then: { echo: { value: 100 } }
+    source: go-to-k/cdkd#7237
     evidence: seen
 
 AWS::EC2::VPNConnection:
@@ -297,6 +727,10 @@ AWS::EC2::VPNConnection:
     tags-only: true
     then: ignore
     always: true
+    source: go-to-k/cdkd#6788
+    evidence: seen
+  - paths: [/VpnTunnelOptionsSpecifications/*/PreSharedKey]
+    then: { side-effect: modifies the tunnels }
     source: go-to-k/cdkd#6788
     evidence: seen
 
@@ -307,16 +741,6 @@ AWS::ECR::Repository:
       contents: { message: "The repository with name '{identifier}' cannot be deleted because it still contains images" }
     source: pulumi/pulumi-aws-native#1270; hashicorp/terraform-provider-awscc#1466
     evidence: seen
-  - paths: [/ImageTagMutability, /ImageScanningConfiguration]
-    then: keep
-    source: *removal-has-no-effect
-    evidence: seen
-
-AWS::ECS::Cluster:
-  - paths: [/ClusterSettings]
-    then: keep
-    source: *removal-has-no-effect
-    evidence: seen
 
 AWS::ECS::Service:
   - paths: [/DesiredCount]
@@ -325,11 +749,63 @@ AWS::ECS::Service:
     source: go-to-k/cdk-real-drift#1740
     evidence: seen
 
+AWS::EFS::FileSystem:
+  - paths: [/ReplicationConfiguration/Destinations/*/AvailabilityZoneName]
+    repeated: true
+    then: { reject: { on: update, message: "A replication configuration can only be created or deleted not modified" } }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/ReplicationConfiguration/Destinations/*/AvailabilityZoneName]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+
+AWS::EKS::Nodegroup:
+  - paths: [/ReleaseVersion]
+    when: [{ path: /Version, present: true }]
+    then: { echo: { value: 1.35.11-20261216 } }
+    source: go-to-k/cdkd, cc-read-model-rows.ts
+    evidence: seen
+  - paths: [/ReleaseVersion]
+    when: [{ path: /Version, present: true }]
+    changed: [/Version]
+    unchanged: [/ReleaseVersion]
+    then: { reject: { on: update, message: "Requested release version is not valid for the kubernetes version" } }
+    source: go-to-k/cdkd, cc-read-model-rows.ts
+    evidence: seen
+
+AWS::ElastiCache::ReplicationGroup:
+  - paths: [/NodeGroupConfiguration, /NumNodeGroups]
+    repeated: true
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#8739
+    evidence: seen
+  - paths: [/NodeGroupConfiguration, /NumNodeGroups]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8739
+    evidence: seen
+  - paths: [/AuthToken]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#6788
+    evidence: seen
+  - paths: [/AuthToken]
+    then: { side-effect: sets the token }
+    source: go-to-k/cdkd#6788
+    evidence: seen
+
 AWS::ElastiCache::User:
   - paths: [/Passwords]
     tags-only: true
     then: ignore
     always: true
+    source: go-to-k/cdkd#6788
+    evidence: seen
+  - paths: [/Passwords]
+    then: { side-effect: sets the passwords }
     source: go-to-k/cdkd#6788
     evidence: seen
 
@@ -340,14 +816,10 @@ AWS::ElasticBeanstalk::Environment:
     always: true
     source: go-to-k/cdkd#6788
     evidence: seen
-
-AWS::ElasticLoadBalancingV2::Listener:
-  # Seen through CloudFormation.
-  - paths: [/SslPolicy]
-    when: [{ path: /Protocol, is: [HTTPS, TLS] }]
-    then: keep
-    source: go-to-k/cdkd, src/provisioning/providers/elbv2-provider.ts
-    evidence: inferred
+  - paths: [/OptionSettings]
+    then: { side-effect: starts a deployment }
+    source: go-to-k/cdkd#6788
+    evidence: seen
 
 AWS::ElasticLoadBalancingV2::ListenerRule:
   - paths: [/Conditions/*/Values]
@@ -406,17 +878,39 @@ AWS::ElasticLoadBalancingV2::TargetGroup:
     then: { reject: { message: "Health check matchers are not supported for TCP health checks" } }
     source: go-to-k/cdk-real-drift#1717
     evidence: seen
-  # Seen through CloudFormation.
-  - paths: [/HealthCheckIntervalSeconds, /HealthCheckTimeoutSeconds, /HealthyThresholdCount, /UnhealthyThresholdCount]
-    then: keep
-    source: go-to-k/cdkd, src/provisioning/providers/elbv2-provider.ts
-    evidence: inferred
+
+AWS::Elasticsearch::Domain:
+  - paths: [/AdvancedSecurityOptions]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/AdvancedSecurityOptions/MasterUserOptions]
+    then: { side-effect: writes the master user }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+
+AWS::Events::EventBusPolicy:
+  - paths: [/Statement]
+    then: { derive: { Effect: Allow, Principal: /Principal, Action: /Action, Resource: "*" } }
+    source: go-to-k/cdkd#8046
+    evidence: seen
+  - paths: [/Statement]
+    when: [{ path: /Action, present: true }]
+    then: { reject: {} }
+    source: go-to-k/cdkd#8046
+    evidence: seen
 
 AWS::FSx::StorageVirtualMachine:
   - paths: [/SvmAdminPassword]
     tags-only: true
     then: ignore
     always: true
+    source: go-to-k/cdkd#6788
+    evidence: seen
+  - paths: [/SvmAdminPassword]
+    then: { side-effect: sets the password }
     source: go-to-k/cdkd#6788
     evidence: seen
 
@@ -432,18 +926,20 @@ AWS::Glue::Job:
     then: { reject: { message: "Please set only Allocated Capacity or Max Capacity." } }
     source: go-to-k/cdk-real-drift#1568
     evidence: inferred
+  - paths: [/AllocatedCapacity]
+    then: { copy: { of: /MaxCapacity, undoes: [removal] } }
+    source: go-to-k/cdkd#8643
+    evidence: seen
+  - paths: [/MaxCapacity]
+    then: { copy: { of: /AllocatedCapacity, undoes: [removal] } }
+    source: go-to-k/cdkd#8643
+    evidence: seen
 
 AWS::GuardDuty::Detector:
   - paths: [/DataSources]
     when: [{ path: /Features, present: true }]
     then: { reject: { message: "The request failed because both data sources and features were provided. You can provide only one." } }
     source: go-to-k/cdk-real-drift#1752
-    evidence: seen
-
-AWS::IAM::Role:
-  - paths: [/MaxSessionDuration, /Description]
-    then: keep
-    source: *removal-has-no-effect
     evidence: seen
 
 AWS::ImageBuilder::DistributionConfiguration:
@@ -456,6 +952,33 @@ AWS::ImageBuilder::DistributionConfiguration:
     then: { reject: { on: update, message: "The value supplied for parameter 'targetAccountIds' is not valid" } }
     source: go-to-k/cdk-real-drift#506
     evidence: seen
+  - paths: [/Distributions/*/AmiDistributionConfiguration/AmiTags]
+    then: { echo: { value: {} } }
+    source: go-to-k/cdkd#8219
+    evidence: seen
+  - paths: [/Distributions/*/FastLaunchConfigurations, /Distributions/*/LaunchTemplateConfigurations]
+    then: { echo: { value: [] } }
+    source: go-to-k/cdkd#8219
+    evidence: seen
+  - paths:
+      - /Distributions/*/AmiDistributionConfiguration/AmiTags
+      - /Distributions/*/FastLaunchConfigurations
+      - /Distributions/*/LaunchTemplateConfigurations
+    matching: ^(\{\}|\[\])$
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#8219
+    evidence: seen
+
+AWS::ImageBuilder::ImagePipeline:
+  - paths: [/ImageTags]
+    then: { echo: { value: {} } }
+    source: go-to-k/cdkd#8779
+    evidence: seen
+  - paths: [/ImageTags]
+    matching: ^\{\}$
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#8779
+    evidence: seen
 
 AWS::ImageBuilder::InfrastructureConfiguration:
   - paths: [/ResourceTags]
@@ -466,12 +989,6 @@ AWS::ImageBuilder::InfrastructureConfiguration:
     matching: ^\{\}$
     then: { reject: { on: update, message: resourceTags length must satisfy min_items 1 } }
     source: go-to-k/cdkd#6569
-    evidence: seen
-
-AWS::Kinesis::Stream:
-  - paths: [/RetentionPeriodHours]
-    then: keep
-    source: *removal-has-no-effect
     evidence: seen
 
 AWS::KinesisAnalyticsV2::Application:
@@ -543,6 +1060,18 @@ AWS::KinesisAnalyticsV2::Application:
     source: go-to-k/cdkd#6821
     evidence: inferred
 
+AWS::KinesisFirehose::DeliveryStream:
+  - paths: [/ExtendedS3DestinationConfiguration]
+    then: { derive: { BucketARN: /S3DestinationConfiguration/BucketARN, RoleARN: /S3DestinationConfiguration/RoleARN } }
+    source: go-to-k/cdkd#8644
+    evidence: seen
+  - paths: [/ExtendedS3DestinationConfiguration]
+    when: [{ path: /S3DestinationConfiguration, present: true }]
+    then:
+      reject: { message: "Exactly one of s3DestinationUpdate or extendedS3DestinationUpdate must be specified." }
+    source: go-to-k/cdkd#8644
+    evidence: seen
+
 AWS::KinesisVideo::SignalingChannel:
   - paths: [/Tags]
     then: { echo: { value: [] } }
@@ -607,6 +1136,24 @@ AWS::Logs::Delivery:
     then: { reject: { on: update, message: Provided delivery configuration is invalid for the destination type } }
     source: go-to-k/cdkd#6588
     evidence: seen
+  - paths: [/S3EnableHiveCompatiblePath]
+    matching: ^false$
+    when: [{ path: /DeliveryDestinationType, is: CWL }, { path: /S3SuffixPath, absent: true }]
+    then: { reject: { on: update, message: "Provided delivery configuration is invalid for the destination type" } }
+    source: go-to-k/cdkd#8333
+    evidence: seen
+
+AWS::MediaLive::Input:
+  - paths: [/Destinations]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/Destinations/*/StaticIpAddress]
+    then: { side-effect: updates the input }
+    source: go-to-k/cdkd#8485
+    evidence: seen
 
 AWS::MemoryDB::User:
   - paths: [/AccessString, /AuthenticationMode]
@@ -614,6 +1161,23 @@ AWS::MemoryDB::User:
     always: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-memorydb, user/UpdateHandler.java
     evidence: inferred
+  - paths: [/AuthenticationMode]
+    then: { side-effect: sets the passwords }
+    source: go-to-k/cdkd#6788
+    evidence: seen
+
+AWS::OpenSearchServerless::Index:
+  - paths: [/Settings/Index/RefreshInterval]
+    changed: [/Mappings]
+    repeated: true
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/Settings/Index/RefreshInterval]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
 
 AWS::OpenSearchService::Domain:
   - paths: [/AIMLOptions/S3VectorsEngine]
@@ -626,6 +1190,21 @@ AWS::OpenSearchService::Domain:
     when: [{ path: /AIMLOptions/ServerlessVectorAcceleration, present: true }]
     then: { reject: { on: update, message: Serverless Vector Acceleration features are supported from OS 3.1 } }
     source: go-to-k/cdkd#6676
+    evidence: seen
+  - paths: [/AdvancedOptions]
+    matching: '"override_main_response_version":"false"'
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#6676
+    evidence: seen
+  - paths: [/AdvancedSecurityOptions]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/AdvancedSecurityOptions/MasterUserOptions]
+    then: { side-effect: writes the master user }
+    source: go-to-k/cdkd#8485
     evidence: seen
 
 AWS::Organizations::Account:
@@ -641,10 +1220,21 @@ AWS::RDS::DBCluster:
     always: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-rds, dbcluster/Translator.java
     evidence: inferred
-  - paths: [/DeletionProtection, /AutoMinorVersionUpgrade, /CopyTagsToSnapshot]
-    then: keep
-    source: aws-cloudformation/aws-cloudformation-resource-providers-rds, dbcluster/Translator.java
-    evidence: inferred
+  - paths: [/EnableGlobalWriteForwarding]
+    when: [{ path: /GlobalClusterIdentifier, present: true }]
+    then: { echo: { value: false } }
+    source: go-to-k/cdkd#8719
+    evidence: seen
+  - paths: [/EnableGlobalWriteForwarding]
+    when: [{ path: /GlobalClusterIdentifier, absent: true }]
+    changed: [/GlobalClusterIdentifier]
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#8719
+    evidence: seen
+  - paths: [/MasterUserPassword]
+    then: { side-effect: sets the password }
+    source: go-to-k/cdkd#8749
+    evidence: seen
 
 AWS::RDS::DBInstance:
   - paths: [/UseDefaultProcessorFeatures]
@@ -682,18 +1272,6 @@ AWS::RDS::DBInstance:
     always: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-rds, dbinstance/Translator.java
     evidence: inferred
-  - paths: [/DeletionProtection, /PubliclyAccessible, /EnableIAMDatabaseAuthentication]
-    then: keep
-    source: aws-cloudformation/aws-cloudformation-resource-providers-rds, dbinstance/Translator.java
-    evidence: inferred
-  - paths: [/AutoMinorVersionUpgrade, /BackupRetentionPeriod, /CACertificateIdentifier, /CopyTagsToSnapshot]
-    then: keep
-    source: *removal-has-no-effect
-    evidence: seen
-  - paths: [/EnablePerformanceInsights, /MonitoringInterval, /MultiAZ]
-    then: keep
-    source: *removal-has-no-effect
-    evidence: seen
   - paths: [/Iops]
     when: [{ path: /Engine, is: postgres }, { path: /StorageType, is: gp3 }]
     then: { echo: { value: 3000 } }
@@ -705,6 +1283,41 @@ AWS::RDS::DBInstance:
     then: { reject: { message: "You can't specify IOPS or storage throughput for engine postgres and a storage size less than 400." } }
     source: pulumi/pulumi-aws-native#968
     evidence: seen
+  - paths: [/DomainFqdn]
+    when: [{ path: /Domain, present: true }]
+    then: { echo: { value: corp.example.com } }
+    source: go-to-k/cdkd#8730
+    evidence: seen
+  - paths: [/DomainDnsIps]
+    when: [{ path: /Domain, present: true }]
+    then: { echo: { value: [10.0.0.5, 10.0.1.5] } }
+    source: go-to-k/cdkd#8730
+    evidence: seen
+  - paths: [/DomainDnsIps, /DomainFqdn]
+    matching: ^(?!\[\]$)
+    when: [{ path: /Domain, present: true }]
+    then: { reject: {} }
+    source: go-to-k/cdkd#8730
+    evidence: seen
+  - paths: [/MasterUserAuthenticationType]
+    unchanged: [/ManageMasterUserPassword, /MasterUserPassword]
+    repeated: true
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#8749
+    evidence: seen
+  - paths: [/MasterUserAuthenticationType]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8749
+    evidence: seen
+  - paths: [/MasterUserPassword]
+    then: { side-effect: sets the password }
+    source: go-to-k/cdkd#8749
+    evidence: seen
+  - paths: [/UseDefaultProcessorFeatures]
+    then: { side-effect: modifies the instance }
+    source: go-to-k/cdkd#8749
+    evidence: seen
 
 AWS::Redshift::Cluster:
   - paths: [/MasterUserPassword, /ManageMasterPassword]
@@ -712,6 +1325,21 @@ AWS::Redshift::Cluster:
     always: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-redshift, cluster/Translator.java
     evidence: inferred
+  - paths: [/MasterUserPassword]
+    then: { side-effect: sets the password }
+    source: go-to-k/cdkd#6788
+    evidence: seen
+
+AWS::RedshiftServerless::ExpressConfiguration:
+  - paths: [/LoggingConfiguration/LogDestinationType]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/LoggingConfiguration/LogDestinationType]
+    then: { side-effect: sets up logging again }
+    source: go-to-k/cdkd#8485
+    evidence: seen
 
 AWS::RedshiftServerless::Namespace:
   - paths: [/AdminUserPassword, /ManageAdminPassword]
@@ -719,6 +1347,10 @@ AWS::RedshiftServerless::Namespace:
     always: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-redshift-serverless, namespace/UpdateHandler.java
     evidence: inferred
+  - paths: [/AdminUserPassword]
+    then: { side-effect: sets the password }
+    source: go-to-k/cdkd#6788
+    evidence: seen
 
 AWS::RedshiftServerless::Workgroup:
   - paths: [/RecoveryPointId, /SnapshotArn, /SnapshotName]
@@ -744,6 +1376,38 @@ AWS::S3::Bucket:
     when: [{ path: /ObjectLockConfiguration, absent: true }]
     then: ignore
     source: carina-rs/carina-provider-awscc#419
+    evidence: seen
+  - paths: [/MetadataConfiguration/JournalTableConfiguration/EncryptionConfiguration]
+    repeated: true
+    then: { reject: { on: update } }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/MetadataConfiguration/JournalTableConfiguration/EncryptionConfiguration]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/LifecycleConfiguration, /ReplicationConfiguration]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/LifecycleConfiguration/Rules/*/ExpiredObjectDeleteMarker, /ReplicationConfiguration/Rules/*/Prefix]
+    then: { side-effect: writes the rules }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+
+AWS::SageMaker::InferenceComponent:
+  - paths: [/RuntimeConfig]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/RuntimeConfig/CopyCount]
+    then: { side-effect: updates the component }
+    source: go-to-k/cdkd#8485
     evidence: seen
 
 AWS::Scheduler::Schedule:
@@ -775,15 +1439,37 @@ AWS::SecretsManager::Secret:
     source: Secrets Manager API reference, UpdateSecret
     evidence: inferred
 
-AWS::SQS::Queue:
-  - paths: [/MaximumMessageSize]
-    then: keep
-    source: go-to-k/cdk-real-drift#1583
+AWS::SES::EmailIdentity:
+  - paths: [/DkimSigningAttributes]
+    tags-only: true
+    then: ignore
+    always: true
+    source: go-to-k/cdkd#8485
     evidence: seen
-  - paths: [/SqsManagedSseEnabled]
-    when: [{ path: /KmsMasterKeyId, absent: true }]
+  - paths: [/DkimSigningAttributes/DomainSigningSelector]
+    then: { side-effect: sets up signing again }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+
+AWS::SSM::Document:
+  - paths: [/VersionName]
+    changed: [/Content]
+    unchanged: [/VersionName]
+    then:
+      reject: { on: update, message: "The version name has already been used for another version of this document" }
+    source: go-to-k/cdkd#8876
+    evidence: seen
+  - paths: [/Attachments]
+    unchanged: [/Content, /DocumentFormat, /TargetType, /VersionName]
+    repeated: true
+    then: { reject: { on: update, message: "Create-Only Property cannot be updated." } }
+    source: go-to-k/cdkd#8748
+    evidence: seen
+  - paths: [/Attachments]
+    unchanged: [/Content, /DocumentFormat, /TargetType, /VersionName]
     then: keep
-    source: go-to-k/cdk-real-drift#1613
+    always: true
+    source: go-to-k/cdkd#8748
     evidence: seen
 
 AWS::SSM::Parameter:
@@ -794,14 +1480,6 @@ AWS::SSM::Parameter:
     evidence: inferred
 
 AWS::StepFunctions::StateMachine:
-  - paths: [/LoggingConfiguration]
-    then: keep
-    source: go-to-k/cdk-real-drift#1613
-    evidence: seen
-  - paths: [/TracingConfiguration]
-    then: keep
-    source: aws-cloudformation/aws-cloudformation-resource-providers-stepfunctions, statemachine/UpdateHandler.java
-    evidence: inferred
   - paths: [/DefinitionString]
     then: { echo-json: /Definition }
     source: aws-cloudformation/aws-cloudformation-resource-providers-stepfunctions, statemachine/ResourceModelUtils.java
@@ -836,6 +1514,10 @@ AWS::Synthetics::Canary:
     always: true
     source: go-to-k/cdkd#6788
     evidence: seen
+  - paths: [/Code/S3Bucket]
+    then: { side-effect: deploys the code }
+    source: go-to-k/cdkd#6788
+    evidence: seen
 
 AWS::VpcLattice::Rule:
   # forms/VpcLattice.yaml fills in the empty list.
@@ -843,6 +1525,24 @@ AWS::VpcLattice::Rule:
     matching: ^\[\]$
     then: { reject: { on: update, message: "headerMatches must not be empty" } }
     source: go-to-k/cdk-real-drift#481
+    evidence: seen
+
+AWS::VpcLattice::ServiceNetworkVpcAssociation:
+  - paths: [/DnsOptions]
+    when: [{ path: /PrivateDnsEnabled, is: true }]
+    then: { echo: { value: { PrivateDnsPreference: VERIFIED_DOMAINS_ONLY } } }
+    source: go-to-k/cdkd#8055
+    evidence: seen
+  - paths: [/DnsOptions/PrivateDnsSpecifiedDomains]
+    siblings: [{ path: /PrivateDnsPreference, is: [ALL_DOMAINS, VERIFIED_DOMAINS_ONLY] }]
+    then: { echo: { value: ["*"] } }
+    source: go-to-k/cdkd#8055
+    evidence: seen
+  - paths: [/DnsOptions/PrivateDnsSpecifiedDomains]
+    siblings: [{ path: /PrivateDnsPreference, is: [ALL_DOMAINS, VERIFIED_DOMAINS_ONLY] }]
+    then:
+      reject: { message: "privateDnsSpecifiedDomains cannot be specified if privateDnsPreference is VERIFIED_DOMAINS_ONLY/ALL_DOMAINS" }
+    source: go-to-k/cdkd#8055
     evidence: seen
 
 AWS::WAFv2::IPSet: &empty-description

@@ -76,6 +76,7 @@ pub use self::error::{EmulatorError, SchemaReport};
 pub use self::faults::action::Class;
 pub use self::faults::{Action, Glob, Operations, Per, Rule, RuleId, Selector, Span};
 pub use self::model::synthesize::sample::Size;
+pub use self::model::update::SideEffect;
 pub use self::schema::library::SchemaSource;
 pub use self::schema::report::{TypeReport, check_schemas};
 pub use self::server::{Emulator, EmulatorBuilder};

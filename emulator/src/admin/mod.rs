@@ -30,6 +30,7 @@ use crate::engine::bus::Subscription;
 use crate::engine::core::Core;
 use crate::engine::lifecycle::event::event;
 use crate::engine::metrics::Gauge;
+use crate::engine::store::Status;
 use crate::engine::store::state::CLOCK;
 use crate::model::synthesize::context::Context;
 use crate::model::synthesize::sample::Size;
@@ -128,6 +129,11 @@ impl Admin {
             accepted: from_unix_millis(request.accepted),
             event: event(request, now, &self.core.options.switches),
             plan: serde_json::to_value(&request.plan).unwrap_or_default(),
+            side_effects: if request.status == Status::Success {
+                request.plan.side_effects.clone()
+            } else {
+                Vec::new()
+            },
         }
     }
 

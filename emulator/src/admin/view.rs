@@ -5,6 +5,7 @@ use std::time::SystemTime;
 use serde_json::{Value, json};
 
 use crate::engine::store::Token;
+use crate::model::update::SideEffect;
 
 /// Selects resources. A field that is `None` matches everything, but changing or removing needs an identifier.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -108,6 +109,8 @@ pub struct RequestView {
     pub event: Value,
     /// The planned timing and outcome.
     pub plan: Value,
+    /// What an update has done besides storing its model. Empty until it has succeeded.
+    pub side_effects: Vec<SideEffect>,
 }
 
 impl RequestView {
@@ -118,6 +121,7 @@ impl RequestView {
             "region": self.region,
             "accepted": crate::engine::lifecycle::event::timestamp(self.accepted),
             "event": self.event,
+            "sideEffects": self.side_effects,
         })
     }
 }

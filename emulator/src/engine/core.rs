@@ -11,6 +11,7 @@ use crate::api::error::ApiError;
 use crate::api::scope::Scope;
 use crate::config::service_data::ServiceData;
 use crate::config::service_data::handler_rules::HandlerRule;
+use crate::config::service_data::removals::Removal;
 use crate::config::{Options, Unprovisionable};
 use crate::engine::bus::Bus;
 use crate::engine::index_keys;
@@ -218,6 +219,11 @@ impl Core {
     pub(crate) fn handler_rules(&self, type_name: &str) -> HandlerRules<'_> {
         let rules = self.service_data.handler_rules.get(type_name).into_iter().flatten();
         HandlerRules { rules: rules.filter(|rule| self.is_enabled(rule)).collect(), patterns: &self.patterns }
+    }
+
+    /// Returns the removals of a type that its handler ignores or rejects, if the profile has model facts.
+    pub(crate) fn removals(&self, type_name: &str) -> &[Removal] {
+        if self.options.profile.model_facts.is_some() { self.service_data.removals(type_name) } else { &[] }
     }
 
     pub(crate) fn is_enabled(&self, rule: &HandlerRule) -> bool {

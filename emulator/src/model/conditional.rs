@@ -4,7 +4,6 @@ use std::cmp::Ordering;
 
 use serde_json::Value;
 
-use crate::codec::json;
 use crate::config::Conditional;
 use crate::config::service_data::file::{ChangeRule, ConditionalChange};
 use crate::schema::{InstancePath, ResourceType};
@@ -17,10 +16,7 @@ pub(crate) fn rejected(
     current: &Value,
     updated: &Value,
 ) -> Vec<String> {
-    let is_changed = |path: &InstancePath| {
-        let (before, after) = (path.find(current), path.find(updated));
-        before.len() != after.len() || before.iter().zip(&after).any(|((_, a), (_, b))| !json::equal(a, b))
-    };
+    let is_changed = |path: &InstancePath| path.differs(current, updated);
 
     match mode {
         Conditional::Accept => Vec::new(),

@@ -1,14 +1,16 @@
 //! Applies the rules of `data/handlers.yaml` to models.
 
+use cfn::Segment;
 use serde_json::Value;
 
 use crate::api::handler_error::HandlerErrorCode;
-use crate::codec::json;
-use crate::config::service_data::handler_rules::{Action, HandlerRule, Write};
+use crate::codec::{json, yaml};
+use crate::config::service_data::handler_rules::{Action, Change, HandlerRule, Write};
 use crate::model::defaults::holds;
-use crate::model::{read, stack_template};
-use crate::schema::ResourceType;
+use crate::model::update::{SideEffect, Update, is_blank};
+use crate::model::{read, stack_template, tags};
 use crate::schema::patterns::Patterns;
+use crate::schema::{InstancePath, ResourceType};
 
 /// The rules of one type that the profile enables.
 pub(crate) struct HandlerRules<'r> {
@@ -30,7 +32,23 @@ impl HandlerRules<'_> {
                     echo(rule, &mut visible, |_, _| Some(stored.pointer(pointer)?.to_string().into()));
                 }
                 Action::Derive(template) if applies(rule, stored) => {
-                    echo(rule, &mut visible, |pointer, _| derived(template, stored.pointer(pointer)?));
+                    echo(rule, &mut visible, |pointer, _| {
+                        derived(template, stored.pointer(pointer)?).filter(|value| self.is_matching(rule, value))
+                    });
+                }
+                Action::EchoYaml(pointer) if applies(rule, stored) => {
+                    for path in &rule.paths {
+                        if let Some(part) = path.get(stored).and_then(|document| yaml_part(document, pointer)) {
+                            path.set(&mut visible, part);
+                        }
+                    }
+                }
+                Action::Copy { of, value, .. } if applies(rule, stored) => {
+                    for path in rule.paths.iter().filter(|path| is_unset(path.get(stored))) {
+                        if let Some(copy) = copied(of, value.as_ref(), stored) {
+                            path.set(&mut visible, copy);
+                        }
+                    }
                 }
                 Action::StackTemplate if applies(rule, stored) => {
                     for template in rule.paths.iter().filter_map(|path| path.get(stored)) {
@@ -44,13 +62,16 @@ impl HandlerRules<'_> {
         visible
     }
 
-    /// Selects the rules for an update from the model `read` to the model `sent`.
-    pub(crate) fn for_update(mut self, read: &Value, sent: &Value) -> Self {
-        let is_tags_only = || {
-            let mut names = [read, sent].into_iter().filter_map(Value::as_object).flat_map(|model| model.keys());
-            read != sent && names.all(|name| name == "Tags" || read.get(name) == sent.get(name))
-        };
-        self.rules.retain(|rule| rule.tags_only.is_none_or(|wanted| wanted == is_tags_only()));
+    /// Selects the rules for an update.
+    pub(crate) fn for_update(mut self, resource: &ResourceType, update: &Update<'_>) -> Self {
+        let is_tags_only = || tags::location(resource).is_some_and(|tags| update.changes_only(top_level(&tags)));
+        let is_repeated = |path: &InstancePath| update.repeats(&format!("/{}", top_level(path)));
+        self.rules.retain(|rule| {
+            rule.tags_only.is_none_or(|wanted| wanted == is_tags_only())
+                && (rule.changed.is_empty() || rule.changed.iter().any(|path| update.changes(path)))
+                && !rule.unchanged.iter().any(|path| update.changes(path))
+                && (!rule.is_repeated || rule.paths.iter().any(is_repeated))
+        });
         self
     }
 
@@ -64,13 +85,42 @@ impl HandlerRules<'_> {
         })
     }
 
-    /// Restores the `stored` values that the rules make an update with the model `sent` keep or ignore.
-    pub(crate) fn restore(&self, stored: &Value, sent: &Value, updated: &mut Value) {
-        for rule in self.rules.iter().filter(|rule| applies(rule, sent)) {
+    /// Returns what the handler does besides storing the model.
+    pub(crate) fn side_effects(&self, update: &Update<'_>) -> Vec<SideEffect> {
+        let mut effects = Vec::new();
+        for rule in self.rules.iter().filter(|rule| applies(rule, update.sent)) {
+            let Action::SideEffect(effect) = &rule.then else { continue };
+            for (path, _) in rule.paths.iter().flat_map(|path| path.find(update.sent)) {
+                effects.push(SideEffect { is_repeated: update.repeats(&path), path, effect: effect.clone() });
+            }
+        }
+        effects
+    }
+
+    /// Undoes the changes of the properties whose copy the update sends back. A copy that only the read added is not
+    /// stored.
+    pub(crate) fn prefer_copies(&self, update: &Update<'_>, updated: &mut Value) {
+        for rule in self.rules.iter().filter(|rule| applies(rule, update.stored)) {
+            let Action::Copy { of, undoes, .. } = &rule.then else { continue };
+            let (Some(original), Some(old)) = (InstancePath::parse(of), update.stored.pointer(of)) else { continue };
+            let change = if original.get(update.sent).is_some() { Change::Edit } else { Change::Removal };
+            for copy in rule.paths.iter().filter(|copy| !update.changes(copy) && !is_unset(copy.get(update.sent))) {
+                if undoes.contains(&change) && !is_unset(Some(old)) {
+                    original.set(updated, old.clone());
+                }
+                if is_unset(copy.get(update.stored)) {
+                    copy.remove(updated);
+                }
+            }
+        }
+    }
+
+    /// Restores the stored values that the rules make an update keep or ignore.
+    pub(crate) fn restore(&self, update: &Update<'_>, updated: &mut Value) {
+        for rule in self.rules.iter().filter(|rule| applies(rule, update.sent)) {
             for path in &rule.paths {
-                let is_omitted = path.get(sent).is_none_or(|value| value.as_object().is_some_and(|it| it.is_empty()));
-                match (&rule.then, path.get(stored)) {
-                    (Action::Keep, Some(old)) if is_omitted => _ = path.set(updated, old.clone()),
+                match (&rule.then, path.get(update.stored)) {
+                    (Action::Keep, _) => update.keep(path, updated),
                     (Action::Ignore | Action::Contents { .. }, Some(old)) => _ = path.set(updated, old.clone()),
                     (Action::Ignore, None) => path.remove(updated),
                     _ => {}
@@ -108,12 +158,15 @@ impl HandlerRules<'_> {
         let parent = |pointer: &str| model.pointer(pointer.rsplit_once('/')?.0);
         let values = rule.paths.iter().flat_map(|path| path.find(model));
         let mut values = values.filter(|(pointer, _)| has_siblings(rule, parent(pointer).unwrap_or(&Value::Null)));
-        applies(rule, model)
-            && values.any(|(_, value)| match (&rule.matching, value) {
-                (None, _) => true,
-                (Some(pattern), Value::String(text)) => self.patterns.is_found(pattern, text),
-                (Some(pattern), other) => self.patterns.is_found(pattern, &other.to_string()),
-            })
+        applies(rule, model) && values.any(|(_, value)| self.is_matching(rule, value))
+    }
+
+    fn is_matching(&self, rule: &HandlerRule, value: &Value) -> bool {
+        match (&rule.matching, value) {
+            (None, _) => true,
+            (Some(pattern), Value::String(text)) => self.patterns.is_found(pattern, text),
+            (Some(pattern), other) => self.patterns.is_found(pattern, &other.to_string()),
+        }
     }
 }
 
@@ -154,4 +207,28 @@ fn derived(template: &Value, source: &Value) -> Option<Value> {
         }
         _ => Some(template.clone()),
     }
+}
+
+/// Returns the copy that a read has of the stored property at the pointer `of`, if that is set.
+fn copied(of: &str, template: Option<&Value>, stored: &Value) -> Option<Value> {
+    match (template, stored.pointer(of).filter(|original| !is_unset(Some(original)))?) {
+        (Some(template), _) => derived(template, stored),
+        (None, Value::Array(items)) => Some(items.len().into()),
+        (None, original) => Some(original.clone()),
+    }
+}
+
+/// Whether a property that has a copy, or is one, is missing, empty or a count of 0.
+fn is_unset(value: Option<&Value>) -> bool {
+    value.is_none_or(|value| is_blank(value) || *value == 0)
+}
+
+/// Returns a part of a YAML document as JSON text.
+fn yaml_part(document: &Value, pointer: &str) -> Option<Value> {
+    let document: Value = yaml::read("", document.as_str()?).ok()?;
+    Some(document.pointer(pointer)?.to_string().into())
+}
+
+fn top_level(path: &InstancePath) -> &str {
+    path.segments().first().and_then(Segment::name).unwrap_or_default()
 }

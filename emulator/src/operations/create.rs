@@ -82,6 +82,7 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
             digest,
             occurrence,
             rejection,
+            side_effects: Vec::new(),
         };
         return submit(call, txn, submission, idempotency_key);
     }

@@ -45,6 +45,7 @@ pub(super) fn delete(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         digest,
         occurrence: txn.occurrence(digest),
         rejection,
+        side_effects: Vec::new(),
     };
     submit(call, txn, submission, idempotency_key)
 }

@@ -23,7 +23,8 @@ use crate::engine::store::{NewResource, Operation, Resource};
 use crate::model::protection::Violation;
 use crate::model::references::Reference;
 use crate::model::synthesize::context::Context;
-use crate::model::{coerce, conditional, patch, protection, shared_lists, tags};
+use crate::model::update::{SideEffect, Update};
+use crate::model::{coerce, conditional, patch, protection, removals, shared_lists, tags};
 use crate::schema::validate::Validator;
 use crate::schema::{Handler, ResourceType};
 
@@ -44,7 +45,8 @@ pub(super) fn update(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
     let table = core.table_key(call.scope, &resource.name);
     for _ in 0..MAX_ATTEMPTS {
         let found = find(call, &call.txn(), &resource, &table, members.text("Identifier"))?.clone();
-        let Patched { resource: updated, model, rejection, references } = patched(call, &resource, &found, members)?;
+        let Patched { resource: updated, model, rejection, references, side_effects } =
+            patched(call, &resource, &found, members)?;
         let rejection = authorization::rejection(call, members, &resource, Handler::Update).or(rejection);
 
         let txn = call.txn();
@@ -69,6 +71,7 @@ pub(super) fn update(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
             digest,
             occurrence: txn.occurrence(digest),
             rejection,
+            side_effects,
         };
         return submit(call, txn, submission, idempotency_key);
     }
@@ -91,6 +94,7 @@ struct Patched {
     rejection: Option<HandlerError>,
     /// The references that the patch adds, if they are checked.
     references: Vec<Reference>,
+    side_effects: Vec<SideEffect>,
 }
 
 /// Patches and validates the readable model of a resource, and builds the model to store.
@@ -106,22 +110,27 @@ fn patched(
     let stored = json::stored(&found.model);
     let current = rules.read(resource, &stored);
 
-    let mut patched = patch::apply(members.text("PatchDocument"), &current).map_err(ApiError::validation)?;
-    protection::check(resource, &current, &patched).map_err(|violation| match violation {
+    let sent = patch::apply(members.text("PatchDocument"), &current).map_err(ApiError::validation)?;
+    protection::check(resource, &current, &sent).map_err(|violation| match violation {
         Violation::ReadOnly(text) => ApiError::validation(text),
         Violation::CreateOnly(text) => ApiError::new(Code::NotUpdatable, text),
     })?;
     // Before write-only values are restored: the handler gets only those that the patch sends.
-    let rules = rules.for_update(&current, &patched);
-    let by_rule = rules.rejection(Write::Update, &patched).map(|(code, message)| HandlerError { code, message });
+    let update = Update { stored: &stored, read: &current, sent: &sent };
+    let (rules, removals) = (rules.for_update(resource, &update), core.removals(&resource.name));
+    let by_removal = || Some((HandlerErrorCode::InvalidRequest, Some(removals::rejection(removals, &update)?)));
+    let by_rule = rules.rejection(Write::Update, &sent).or_else(by_removal);
+    let by_rule = by_rule.map(|(code, message)| HandlerError { code, message });
 
+    let mut patched = sent.clone();
     if switches.writeonly_merge {
         restore_write_only(resource, &stored, &mut patched);
     }
     if switches.coerce == Coerce::Cfn {
         coerce::apply(resource, &mut patched);
     }
-    Validator::new(resource, &core.patterns).model(&patched).map_err(ApiError::validation)?;
+    let validator = Validator::new(resource, &core.patterns);
+    validator.model(&patched).map_err(ApiError::validation)?;
 
     let facts = core.service_data.for_type(&resource.name);
     let rejection = rejection(&facts, switches.conditional, resource, &current, &patched).or(by_rule);
@@ -135,6 +144,11 @@ fn patched(
         )));
     }
 
+    let references = missing_reference::added(call, resource, &patched, &[&stored, &current]);
+    // Before defaults are added, because some depend on the values that stay.
+    removals::restore(removals, &update, |model| validator.model(model).is_ok(), &mut patched);
+    rules.prefer_copies(&update, &mut patched);
+
     let mut model = prepare(core, call.scope, resource, Some(&stored), &patched);
     let identity = Value::from(&*found.identifier);
     let context =
@@ -146,7 +160,7 @@ fn patched(
             shared_lists::edit(&mut model, name, Vec::clear);
         }
     }
-    rules.restore(&stored, &patched, &mut model);
+    rules.restore(&update, &mut model);
     crate::model::synthesize::refresh(resource, &core.patterns, &context, &mut model);
 
     let updated = core.record(resource, &model).map_err(ApiError::validation)?;
@@ -157,8 +171,7 @@ fn patched(
             format!("Invalid patch update: the identifier of {} cannot be updated", found.identifier),
         ));
     }
-    let references = missing_reference::added(call, resource, &patched, &[&stored, &current]);
-    Ok(Patched { resource: updated, model, rejection, references })
+    Ok(Patched { resource: updated, model, rejection, references, side_effects: rules.side_effects(&update) })
 }
 
 /// Restores write-only values that the patch did not resend. Those inside arrays are still lost, since elements have no

@@ -20,7 +20,8 @@ pub(crate) struct HandlerRule {
     /// The rule applies to each of these properties.
     #[serde(deserialize_with = "paths")]
     pub(crate) paths: Vec<InstancePath>,
-    /// A pattern that restricts `reject`, `not-found` and `contents` to some values. Non-strings are matched as JSON.
+    /// A pattern that restricts `derive`, `reject`, `not-found` and `contents` to some values. Non-strings are matched
+    /// as JSON.
     #[serde(default)]
     pub(crate) matching: Option<String>,
     /// Conditions on other properties, which must all hold. `blocks` ignores them.
@@ -29,9 +30,18 @@ pub(crate) struct HandlerRule {
     /// Like `when`, but relative to each object that has the property, such as one element of a list.
     #[serde(default)]
     pub(crate) siblings: Vec<When>,
-    /// Restricts the rule to the updates that change nothing but `Tags`, or to the others.
+    /// Restricts the rule to the updates that change nothing but the tags, or to the others.
     #[serde(default, rename = "tags-only")]
     pub(crate) tags_only: Option<bool>,
+    /// If there are any, an update must change one of these properties.
+    #[serde(default, deserialize_with = "paths")]
+    pub(crate) changed: Vec<InstancePath>,
+    /// An update must change none of these properties.
+    #[serde(default, deserialize_with = "paths")]
+    pub(crate) unchanged: Vec<InstancePath>,
+    /// Whether an update must send the top-level property that contains one of `paths` as it is stored.
+    #[serde(default, rename = "repeated")]
+    pub(crate) is_repeated: bool,
     pub(crate) then: Action,
     /// Whether the rule also applies in profiles without model facts.
     #[serde(default)]
@@ -48,8 +58,14 @@ pub(crate) enum Action {
     Echo { value: Value, beside: Option<String> },
     /// Reads return the write-only document at this pointer, serialized, in place of a missing property.
     EchoJson(String),
+    /// The property is a YAML document. Reads return only the part at this pointer, as JSON.
+    EchoYaml(String),
     /// Like `Echo`, but a string that starts with `/` is a pointer into the stored object that has the property.
     Derive(Value),
+    /// Reads return a copy of the property at the pointer `of`, or the length of that list, in place of an unset
+    /// property. `value` is a template for the copy, as in `Derive`. An update that sends the copy back `undoes` some
+    /// changes of the original.
+    Copy { of: String, undoes: Vec<Change>, value: Option<Value> },
     /// The property is a CloudFormation template. Reads mask its `NoEcho` parameters and return its outputs.
     StackTemplate,
     /// A write fails if the handler's model has the property. `on` restricts this to creates or to updates.
@@ -58,6 +74,8 @@ pub(crate) enum Action {
     Keep,
     /// An update succeeds without changing the property.
     Ignore,
+    /// An update with the property also does this, which its request records.
+    SideEffect(String),
     /// A resource with the property can be created, but reads, updates and deletes do not find it.
     NotFound,
     /// The property is not in the schema. It stands for contents that only the admin API can see, and blocks a delete.
@@ -72,6 +90,13 @@ pub(crate) enum Action {
 pub(crate) enum Write {
     Create,
     Update,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Change {
+    Edit,
+    Removal,
 }
 
 #[derive(Debug, Deserialize)]
@@ -112,6 +137,14 @@ mod tests {
                 if !matches!(rule.then, Action::Contents { .. }) {
                     paths.extend(rule.paths.iter().cloned());
                 }
+                paths.extend(rule.changed.iter().chain(&rule.unchanged).cloned());
+                if let Action::Copy { of, .. } = &rule.then {
+                    paths.push(InstancePath::parse(of).unwrap());
+                }
+                // A create ignores the conditions that compare an update with the read.
+                let compares = rule.is_repeated || !rule.changed.is_empty() || !rule.unchanged.is_empty();
+                let rejects_creates = matches!(rule.then, Action::Reject { on: None | Some(Write::Create), .. });
+                assert!(!(compares && rejects_creates), "{type_name}");
                 paths.retain(|path| library.get(type_name).is_none_or(|resource| resource.node(path).is_none()));
                 stale.extend(paths.iter().map(|path| format!("{type_name} has no {}", path.pointer())));
                 if let Action::Blocks { r#type, .. } = &rule.then

@@ -10,6 +10,7 @@ mod json_schema;
 pub(crate) mod ordered_lists;
 pub(crate) mod references;
 pub(crate) mod regions;
+pub(crate) mod removals;
 pub(crate) mod shared_lists;
 pub(crate) mod template;
 pub(crate) mod unique_keys;
@@ -22,6 +23,7 @@ use self::forms::ServiceForms;
 use self::handler_rules::RulesByType;
 use self::references::ReferenceRules;
 use self::regions::Regions;
+use self::removals::{Removal, RemovalsByType};
 use self::shared_lists::SharedLists;
 use self::template::Template;
 use crate::codec::yaml;
@@ -43,6 +45,7 @@ pub(crate) struct ServiceData {
     pub(crate) references: ReferenceRules,
     empty_facts: Arc<TypeFacts>,
     documented: OnceLock<BTreeMap<&'static str, Arc<[DefaultRule]>>>,
+    removals: OnceLock<RemovalsByType>,
 }
 
 /// The lazily parsed files of one service.
@@ -86,6 +89,7 @@ impl ServiceData {
             references,
             empty_facts: Arc::default(),
             documented: OnceLock::new(),
+            removals: OnceLock::new(),
         })
     }
 
@@ -107,6 +111,11 @@ impl ServiceData {
     pub(crate) fn documented_defaults(&self, type_name: &str) -> Arc<[DefaultRule]> {
         let documented = self.documented.get_or_init(forms::documented_defaults);
         documented.get(type_name).cloned().unwrap_or_default()
+    }
+
+    /// Returns a type's rows of `data/removals.tsv`, which is parsed on first use.
+    pub(crate) fn removals(&self, type_name: &str) -> &[Removal] {
+        self.removals.get_or_init(removals::load).get(type_name).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the data for a type, which may be empty.

@@ -12,6 +12,7 @@ use crate::engine::core::Core;
 use crate::engine::store::{NewResource, Operation, ReadLag, Status, TableKey, Token};
 use crate::entropy::{Digest, Entropy};
 use crate::faults::RuleId;
+use crate::model::update::SideEffect;
 use crate::schema::ResourceType;
 
 /// A request that is about to be accepted.
@@ -31,6 +32,7 @@ pub(crate) struct Submission<'s> {
     pub(crate) occurrence: u64,
     /// The error that the handler will report, if any.
     pub(crate) rejection: Option<HandlerError>,
+    pub(crate) side_effects: Vec<SideEffect>,
 }
 
 /// An error that a handler reports after its request was accepted.
@@ -110,6 +112,9 @@ pub(crate) struct Plan {
     pub(crate) is_sparse: bool,
     /// The fault rules that modified this plan.
     pub(crate) rules: Vec<RuleId>,
+    /// What a successful update does besides storing its model.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) side_effects: Vec<SideEffect>,
 }
 
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -196,6 +201,7 @@ pub(crate) fn plan(core: &Core, submission: &Submission<'_>) -> Plan {
         read_lag: None,
         is_sparse: false,
         rules: Vec::new(),
+        side_effects: submission.side_effects.clone(),
     }
 }
 
@@ -256,6 +262,7 @@ mod tests {
                 read_lag: None,
                 is_sparse: false,
                 rules: Vec::new(),
+                side_effects: Vec::new(),
             };
             apply_timeout(&mut plan, operation, limit);
             let code = match plan.outcome {

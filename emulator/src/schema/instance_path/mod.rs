@@ -10,6 +10,7 @@ use cfn::{PropertyPath, Segment};
 use serde_json::Value;
 
 use self::walk::{find_at, remove_at};
+use crate::codec::json;
 
 /// A parsed property path.
 #[derive(Debug, Clone, PartialEq)]
@@ -77,6 +78,12 @@ impl InstancePath {
         let mut found = Vec::new();
         find_at(document, &self.segments, &mut String::new(), &mut found);
         found
+    }
+
+    /// Whether two documents have different values at the path.
+    pub(crate) fn differs(&self, before: &Value, after: &Value) -> bool {
+        let (before, after) = (self.find(before), self.find(after));
+        before.len() != after.len() || before.iter().zip(&after).any(|((_, a), (_, b))| !json::equal(a, b))
     }
 
     /// Removes every matching value and any properties that become empty as a result.

@@ -1,80 +1,11 @@
 //! The rules of `data/handlers.yaml`, computed inputs, and transforms of values in other formats.
 
-use emulator::{Check, ResourceFilter, Size};
+use emulator::{Check, Size};
 use serde_json::{Value, json};
 
 use super::realistic::{desired, realistic};
-use super::support::Client;
+use super::subject::{Subject, assert_contains, outcome, tags};
 use super::{created, start};
-
-/// A resource that was created from the minimal state of its type and some properties.
-struct Subject<'c> {
-    client: &'c Client,
-    type_name: &'static str,
-    id: String,
-}
-
-impl<'c> Subject<'c> {
-    fn new(client: &'c Client, type_name: &'static str, properties: Value) -> Self {
-        let event = client.create(type_name, &desired(client, type_name, &properties));
-        assert_eq!(outcome(&event), "SUCCESS");
-        Subject { client, type_name, id: event["Identifier"].as_str().unwrap().to_owned() }
-    }
-
-    fn read(&self) -> Value {
-        self.client.read(self.type_name, &self.id)
-    }
-
-    fn filter(&self) -> ResourceFilter {
-        let (type_name, identifier) = (Some(self.type_name.to_owned()), Some(self.id.clone()));
-        ResourceFilter { type_name, identifier, ..ResourceFilter::default() }
-    }
-
-    fn stored(&self) -> Value {
-        self.client.emulator.admin().resources(&self.filter()).remove(0).model
-    }
-
-    /// Sets the values at some pointers and removes those that are null. Returns `SUCCESS` or the error.
-    fn update(&self, changes: Value) -> String {
-        let operation = |(path, value): (&String, &Value)| match value {
-            Value::Null => json!({"op": "remove", "path": path}),
-            value => json!({"op": "add", "path": path, "value": value}),
-        };
-        let patch = changes.as_object().unwrap().iter().map(operation).collect();
-        let response = self.client.update(self.type_name, &self.id, &patch);
-        if response.status == 200 { outcome(&self.client.finish(&response)) } else { response.text }
-    }
-
-    fn delete(&self) -> String {
-        outcome(&self.client.delete(self.type_name, &self.id))
-    }
-
-    /// `changes` fail with `error`, and succeed if the same patch removes the values at `removals`.
-    #[track_caller]
-    fn needs_removal(&self, mut changes: Value, error: &str, removals: &[&str]) {
-        let before = self.read();
-        assert_contains(&self.update(changes.clone()), error);
-        assert_eq!(self.read(), before);
-        removals.iter().for_each(|path| changes[*path] = Value::Null);
-        assert_eq!(self.update(changes), "SUCCESS");
-    }
-}
-
-fn outcome(event: &Value) -> String {
-    match event["ErrorCode"].as_str() {
-        Some(code) => format!("{code}: {}", event["StatusMessage"].as_str().unwrap()),
-        None => event["OperationStatus"].as_str().unwrap().to_owned(),
-    }
-}
-
-#[track_caller]
-fn assert_contains(text: &str, expected: &str) {
-    assert!(text.contains(expected), "expected {expected:?} in: {text}");
-}
-
-fn tags() -> Value {
-    json!([{"Key": "team", "Value": "shop"}])
-}
 
 #[test]
 fn a_resent_snapshot_identifier_is_not_updatable() {

@@ -1,7 +1,11 @@
 //! Property transforms, defaults and normalization.
 
+mod echoes;
 mod handler_rules;
 mod realistic;
+mod removals;
+mod resends;
+mod subject;
 use crate::support;
 
 use emulator::{Emulator, Options, Size, Switches};
