@@ -328,19 +328,29 @@ not-protective:
     source: the enum in the resource schema
     evidence: inferred
 
-# Write-only inputs whose removal needs more than the general warning. The handler cannot see a removal, because its
-# previous model is a read.
-#   reset:    the value to send instead, as JSON with CloudFormation names. It makes the warning unnecessary.
+# Inputs whose removal needs more than the general warning. They are write-only, so that the handler cannot see a removal,
+# or are in kept-values.tsv.
+#   reset:    the value to send instead of a write-only one, as JSON with CloudFormation names. It makes the warning
+#             unnecessary. Use it only if CloudFormation resets the input too.
 #   advice:   the next step in the warning.
+#   fails:    the value grants access or keeps something running, and only the `advice` ends that. The update stores the
+#             removal, and fails once. The choice is model-labelled.
 #   when, is: the row applies only if the program gives this top-level input one of these values. Otherwise the
 #             removed value has no effect anyway.
-#   entries:  the handler adds and changes entries but removes none, so the loss of an entry causes the warning too.
+#   entries:  the handler adds and changes entries but removes none, so the loss of an entry counts too.
+#   identity: one or two members of the items. An entry is then each combination of the strings in them.
 removed:
   - type: AWS::ACMPCA::CertificateAuthority
     paths: [RevocationConfiguration]
     reset: '{"CrlConfiguration": {"Enabled": false}, "OcspConfiguration": {"Enabled": false}}'
     source: aws-cloudformation/aws-cloudformation-resource-providers-acmpca@c1fa1fca aws-acmpca-certificateauthority AcmPcaClient.java
     evidence: handler
+  - type: AWS::AIOps::InvestigationGroup
+    paths: [InvestigationGroupPolicy]
+    fails: true
+    advice: delete the policy with `aws aiops delete-investigation-group-policy`
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
   - type: AWS::Amplify::App
     paths: [AutoBranchCreationConfig]
     reset: '{"EnableAutoBranchCreation": false}'
@@ -357,17 +367,82 @@ removed:
     advice: to turn off authentication, keep it with `enableBasicAuth` set to false
     source: aws-cloudformation/aws-cloudformation-resource-providers-amplify@db95308f aws-amplify-branch Translator.java
     evidence: handler
+  - type: AWS::ApiGateway::RestApi
+    paths: [Policy]
+    fails: true
+    advice: clear the policy with `aws apigateway update-rest-api`, and deploy each stage again
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  - type: AWS::AppSync::ChannelNamespace
+    paths: [CodeS3Location]
+    fails: true
+    advice: remove the handlers with `aws appsync update-channel-namespace`
+    source: https://github.com/go-to-k/cdkd/issues/8310
+    evidence: seen
+  - type: AWS::ApplicationInsights::Application
+    paths: [ComponentMonitoringSettings]
+    entries: true
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cloud-control/list-shrink-verdicts.ts
+    evidence: seen
+  - type: AWS::Cassandra::Table
+    paths: [ReplicaSpecifications]
+    entries: true
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cloud-control/list-shrink-verdicts.ts
+    evidence: seen
+  # A removed parameter override does take effect.
   - type: AWS::CloudFormation::StackSet
     paths: [StackInstancesGroup]
     entries: true
+    identity: [Regions, DeploymentTargets]
+    fails: true
     advice: delete the stack instances with `aws cloudformation delete-stack-instances`
-    source: aws-cloudformation/aws-cloudformation-resource-providers-cloudformation@7245f76d aws-cloudformation-stackset InstancesAnalyzer.java
-    evidence: handler
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cloud-control/list-entry-removals.ts
+    evidence: seen
+  - type: AWS::Connect::SecurityProfile
+    paths: [Permissions]
+    fails: true
+    advice: revoke the permissions with `aws connect update-security-profile`
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  - type: AWS::EC2::LaunchTemplate
+    paths: [TagSpecifications]
+    entries: true
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cloud-control/list-shrink-verdicts.ts
+    evidence: seen
   - type: AWS::ECS::Service
     paths: [ServiceConnectConfiguration]
     reset: '{"Enabled": false}'
     source: https://github.com/go-to-k/cdk-real-drift/pull/410
     evidence: inferred
+  - type: AWS::EKS::Addon
+    paths: [PodIdentityAssociations]
+    fails: true
+    advice: delete the associations with `aws eks update-addon --pod-identity-associations '[]'`
+    source: https://github.com/go-to-k/cdkd/issues/8310
+    evidence: seen
+  - type: AWS::ElasticBeanstalk::Environment
+    paths: [OptionSettings]
+    entries: true
+    advice: reset the options with `aws elasticbeanstalk update-environment --options-to-remove`
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cloud-control/list-shrink-verdicts.ts
+    evidence: seen
+  - type: AWS::Elasticsearch::Domain
+    paths: [AccessPolicies]
+    fails: true
+    advice: clear the policy with `aws es update-elasticsearch-domain-config --access-policies ''`
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  - type: AWS::Events::EventBus
+    paths: [Policy]
+    fails: true
+    advice: delete the policy with `aws events remove-permission --remove-all-permissions`
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  - type: AWS::GameLift::GameServerGroup
+    paths: [VpcSubnets]
+    entries: true
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cloud-control/list-shrink-verdicts.ts
+    evidence: seen
   - type: AWS::KMS::Key
     paths: [RotationPeriodInDays]
     when: EnableKeyRotation
@@ -380,27 +455,113 @@ removed:
     reset: '{"ApplyOn": "None"}'
     source: the descriptions in the resource schema
     evidence: inferred
+  - type: AWS::Lex::Bot
+    paths: [TestBotAliasTags]
+    entries: true
+    advice: remove the tags with `aws lexv2-models untag-resource`
+    source: https://github.com/go-to-k/cdkd/issues/9774
+    evidence: seen
   - type: AWS::Lightsail::Database
     paths: [RelationalDatabaseParameters]
     entries: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-lightsail@1f83e5a8 aws-lightsail-database Database.java, Translator.java
     evidence: handler
+  - type: AWS::Logs::DeliveryDestination
+    paths: [DeliveryDestinationPolicy]
+    fails: true
+    advice: delete the policy with `aws logs delete-delivery-destination-policy`
+    source: https://github.com/go-to-k/cdkd/issues/8310
+    evidence: seen
+  - type: AWS::Logs::Destination
+    paths: [DestinationPolicy]
+    fails: true
+    advice: write a policy that allows nothing with `aws logs put-destination-policy`
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
   - type: AWS::MemoryDB::ParameterGroup
     paths: [Parameters]
     entries: true
     advice: reset the parameters with `aws memorydb reset-parameter-group`
     source: aws-cloudformation/aws-cloudformation-resource-providers-memorydb@7fd50380 aws-memorydb-parametergroup UpdateHandler.java
     evidence: handler
+  - type: AWS::NetworkFirewall::Firewall
+    paths: [NatGatewayCreateMappings]
+    entries: true
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cloud-control/list-shrink-verdicts.ts
+    evidence: seen
+  - type: AWS::OSIS::Pipeline
+    paths: [VpcOptions]
+    entries: true
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cloud-control/list-shrink-verdicts.ts
+    evidence: seen
+  - type: AWS::OpenSearchService::Domain
+    paths: [AccessPolicies]
+    fails: true
+    advice: clear the policy with `aws opensearch update-domain-config --access-policies ''`
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  - type: AWS::PaymentCryptography::Key
+    paths: [ReplicationRegions]
+    fails: true
+    advice: delete the replicas with `aws payment-cryptography remove-key-replication-regions`
+    source: https://github.com/go-to-k/cdkd/issues/9761
+    evidence: seen
+  - type: AWS::RAM::ResourceShare
+    paths: [ResourceArns]
+    entries: true
+    fails: true
+    advice: end the sharing with `aws ram disassociate-resource-share --resource-arns`
+    source: https://github.com/go-to-k/cdkd/issues/9761
+    evidence: seen
+  # The source treats these two like the resources, without a stated measurement.
+  - type: AWS::RAM::ResourceShare
+    paths: [Principals]
+    entries: true
+    fails: true
+    advice: end the sharing with `aws ram disassociate-resource-share --principals`
+    source: https://github.com/go-to-k/cdkd/issues/9761
+    evidence: inferred
+  - type: AWS::RAM::ResourceShare
+    paths: [Sources]
+    entries: true
+    fails: true
+    advice: end the sharing with `aws ram disassociate-resource-share --sources`
+    source: https://github.com/go-to-k/cdkd/issues/9761
+    evidence: inferred
+  - type: AWS::RAM::ResourceShare
+    paths: [PermissionArns, PermissionTemplateParameters]
+    entries: true
+    advice: change the permissions with `aws ram disassociate-resource-share-permission`
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cloud-control/list-shrink-verdicts.ts
+    evidence: seen
   - type: AWS::RDS::DBInstance
     paths: [SourceDBInstanceIdentifier]
+    fails: true
     advice: a read replica is not promoted and keeps replicating; promote it in RDS with `aws rds promote-read-replica`
-    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance ResourceModelHelper.java
-    evidence: handler
+    source: https://github.com/go-to-k/cdkd/issues/8310
+    evidence: seen
+  - type: AWS::Redshift::Cluster
+    paths: [NamespaceResourcePolicy]
+    fails: true
+    advice: delete the policy with `aws redshift delete-resource-policy`
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  - type: AWS::RedshiftServerless::Namespace
+    paths: [NamespaceResourcePolicy]
+    fails: true
+    advice: delete the policy with `aws redshift delete-resource-policy`
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
   - type: AWS::RedshiftServerless::Workgroup
     paths: [ConfigParameters]
     entries: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-redshift-serverless@3835983a aws-redshiftserverless-workgroup UpdateHandler.java
     evidence: handler
+  - type: AWS::S3::Bucket
+    paths: [AccessControl]
+    reset: '"Private"'
+    source: https://github.com/go-to-k/cdkd/issues/9323
+    evidence: seen
   # PutParameter keeps what it does not get.
   - type: AWS::SSM::Parameter
     paths: [AllowedPattern, Description]
@@ -423,6 +584,276 @@ removed:
     reset: 'false'
     source: aws-cloudformation/aws-cloudformation-resource-providers-synthetics@6e61289f aws-synthetics-canary UpdateHandler.java
     evidence: handler
+  # A removed screenshot does take effect.
+  - type: AWS::Synthetics::Canary
+    paths: [VisualReferences]
+    entries: true
+    identity: [BaseCanaryRunId]
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cloud-control/list-shrink-verdicts.ts
+    evidence: seen
+  - type: AWS::Transfer::User
+    paths: [SshPublicKeys]
+    fails: true
+    advice: delete the keys with `aws transfer delete-ssh-public-key`
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  - type: AWS::WorkSpaces::WorkspaceIpGroup
+    paths: [UserRules]
+    fails: true
+    advice: revoke the rules with `aws workspaces revoke-ip-rules`
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+
+# Values of kept-values.tsv that grant access. Their removal stops the plan. The choice is model-labelled: a value that
+# lets in the public or another account counts, and any other only if it is not AWS's default.
+#   is:      the values that grant it.
+#   instead: the value that does not, as the program writes it.
+granting:
+  - { type: "AWS::ApiGateway::ApiKey", paths: [Enabled], is: ["true"], instead: "false" }
+  - { type: "AWS::AppStream::AppBlockBuilder", paths: [EnableDefaultInternetAccess], is: ["true"], instead: "false" }
+  - { type: "AWS::AppStream::Fleet", paths: [EnableDefaultInternetAccess], is: ["true"], instead: "false" }
+  - { type: "AWS::Cognito::IdentityPool", paths: [AllowClassicFlow], is: ["true"], instead: "false" }
+  - { type: "AWS::DMS::InstanceProfile", paths: [PubliclyAccessible], is: ["true"], instead: "false" }
+  - { type: "AWS::DRS::ReplicationConfigurationTemplate", paths: [CreatePublicIP], is: ["true"], instead: "false" }
+  - { type: "AWS::EC2::Subnet", paths: [MapPublicIpOnLaunch], is: ["true"], instead: "false" }
+  - { type: "AWS::EC2::TransitGateway", paths: [AutoAcceptSharedAttachments], is: [enable], instead: disable }
+  - { type: "AWS::EC2::VPCEndpointService", paths: [AcceptanceRequired], is: ["false"], instead: "true" }
+  - { type: "AWS::ECS::Service", paths: [EnableExecuteCommand], is: ["true"], instead: "false" }
+  - { type: "AWS::ElastiCache::User", paths: [NoPasswordRequired], is: ["true"], instead: "false" }
+  - { type: "AWS::ElasticLoadBalancingV2::LoadBalancer", paths: [EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic], is: ["off"], instead: "on" }
+  - { type: "AWS::Grafana::Workspace", paths: [PluginAdminEnabled], is: ["true"], instead: "false" }
+  - { type: "AWS::IVS::Channel", paths: [InsecureIngest], is: ["true"], instead: "false" }
+  - { type: "AWS::IoT::CACertificate", paths: [AutoRegistrationStatus], is: [ENABLE], instead: DISABLE }
+  - { type: "AWS::IoT::ProvisioningTemplate", paths: [Enabled], is: ["true"], instead: "false" }
+  - { type: "AWS::Lightsail::Database", paths: [PubliclyAccessible], is: ["true"], instead: "false" }
+  - { type: "AWS::MWAA::Environment", paths: [WebserverAccessMode], is: [PUBLIC_AND_PRIVATE, PUBLIC_ONLY], instead: PRIVATE_ONLY }
+  - { type: "AWS::Neptune::DBInstance", paths: [PubliclyAccessible], is: ["true"], instead: "false" }
+  - { type: "AWS::NeptuneGraph::Graph", paths: [PublicConnectivity], is: ["true"], instead: "false" }
+  - { type: "AWS::RAM::ResourceShare", paths: [AllowExternalPrincipals], is: ["true"], instead: "false" }
+  - { type: "AWS::RDS::DBInstance", paths: [PubliclyAccessible], is: ["true"], instead: "false" }
+  - { type: "AWS::Redshift::Cluster", paths: [PubliclyAccessible], is: ["true"], instead: "false" }
+  - { type: "AWS::RedshiftServerless::Workgroup", paths: [PubliclyAccessible], is: ["true"], instead: "false" }
+  - { type: "AWS::RolesAnywhere::Profile", paths: [Enabled], is: ["true"], instead: "false" }
+  - { type: "AWS::RolesAnywhere::TrustAnchor", paths: [Enabled], is: ["true"], instead: "false" }
+  - { type: "AWS::Route53GlobalResolver::DnsView", paths: [FirewallRulesFailOpen], is: [ENABLED], instead: DISABLED }
+
+# Removed inputs whose place another input takes, or whose feature it turns off. The removal then causes no stop and no
+# warning. The rows are inferred from the descriptions in the resource schemas.
+#   when: the other inputs, of which the same edit must add one.
+#   is:   instead, the edit must change one of them to one of these values.
+superseded:
+  - type: AWS::ApiGateway::Authorizer
+    paths: [AuthorizerCredentials, AuthorizerUri]
+    when: [Type]
+    is: [COGNITO_USER_POOLS]
+  - type: AWS::ApiGateway::RestApi
+    paths: [Policy]
+    when: [Body, BodyS3Location]
+  - type: AWS::ApiGatewayV2::Authorizer
+    paths: [AuthorizerCredentialsArn, AuthorizerPayloadFormatVersion, AuthorizerUri, EnableSimpleResponses]
+    when: [AuthorizerType]
+    is: [JWT]
+  - type: AWS::ApiGatewayV2::Authorizer
+    paths: [JwtConfiguration]
+    when: [AuthorizerType]
+    is: [REQUEST]
+  - type: AWS::ApiGatewayV2::Integration
+    paths: [ConnectionId]
+    when: [ConnectionType]
+    is: [INTERNET]
+  - type: AWS::ApiGatewayV2::Route
+    paths: [AuthorizerId]
+    when: [AuthorizationType]
+    is: [AWS_IAM, NONE]
+  - type: AWS::ApiGatewayV2::Stage
+    paths: [DeploymentId]
+    when: [AutoDeploy]
+    is: ["true"]
+  - type: AWS::AppStream::Fleet
+    paths: [ImageArn, ImageName]
+    when: [ImageArn, ImageName]
+  - type: AWS::AppSync::ChannelNamespace
+    paths: [CodeS3Location]
+    when: [CodeHandlers]
+  - type: AWS::ApplicationAutoScaling::ScalingPolicy
+    paths: [StepScalingPolicyConfiguration, TargetTrackingScalingPolicyConfiguration]
+    when: [PolicyType]
+    is: [PredictiveScaling, StepScaling, TargetTrackingScaling]
+  - type: AWS::ApplicationSignals::ServiceLevelObjective
+    paths: [RequestBasedSli, Sli]
+    when: [RequestBasedSli, Sli]
+  - type: AWS::AutoScaling::AutoScalingGroup
+    paths: [AvailabilityZoneIds, AvailabilityZones]
+    when: [AvailabilityZoneIds, AvailabilityZones, VPCZoneIdentifier]
+  - type: AWS::AutoScaling::AutoScalingGroup
+    paths: [LaunchTemplate, MixedInstancesPolicy]
+    when: [InstanceId, LaunchConfigurationName, LaunchTemplate, MixedInstancesPolicy]
+  - type: AWS::B2BI::Transformer
+    paths: [EdiType, FileFormat, MappingTemplate, SampleDocument]
+    when: [InputConversion, Mapping, OutputConversion, SampleDocuments]
+  - type: AWS::CE::AnomalySubscription
+    paths: [Threshold, ThresholdExpression]
+    when: [Threshold, ThresholdExpression]
+  - type: AWS::CloudFormation::HookTypeConfig
+    paths: [TypeArn, TypeName]
+    when: [TypeArn, TypeName]
+  - type: AWS::DRS::ReplicationConfigurationTemplate
+    paths: [EbsEncryptionKeyArn]
+    when: [EbsEncryption]
+    is: [DEFAULT, NONE]
+  - type: AWS::DataSync::LocationAzureBlob
+    paths: [CustomSecretConfig]
+    when: [AzureBlobSasConfiguration, CmkSecretConfig]
+  - type: AWS::DataSync::LocationFSxWindows
+    paths: [CustomSecretConfig]
+    when: [CmkSecretConfig, Password]
+  - type: AWS::DataSync::LocationHDFS
+    paths: [CustomSecretConfig, KerberosPrincipal, SimpleUser]
+    when: [AuthenticationType]
+    is: [KERBEROS, SIMPLE]
+  - type: AWS::DataSync::LocationObjectStorage
+    paths: [CustomSecretConfig]
+    when: [CmkSecretConfig, SecretKey]
+  - type: AWS::DataSync::LocationSMB
+    paths: [CustomSecretConfig]
+    when: [CmkSecretConfig, Password]
+  - type: AWS::DataSync::LocationSMB
+    paths: [DnsIpAddresses, Domain, KerberosPrincipal, User]
+    when: [AuthenticationType]
+    is: [KERBEROS, NTLM]
+  - type: AWS::DocDB::DBCluster
+    paths: [MasterUserSecretKmsKeyId]
+    when: [MasterUserPassword]
+  - type: AWS::EC2::NatGateway
+    paths: [SecondaryPrivateIpAddresses]
+    when: [SecondaryPrivateIpAddressCount]
+  - type: AWS::EC2::NetworkInterface
+    paths: [Ipv6AddressCount]
+    when: [Ipv6Addresses]
+  - type: AWS::EC2::NetworkInterface
+    paths: [SecondaryPrivateIpAddressCount]
+    when: [PrivateIpAddresses]
+  - type: AWS::EC2::VPNConnection
+    paths: [TransitGatewayId, VpnGatewayId]
+    when: [TransitGatewayId, VpnGatewayId]
+  - type: AWS::EC2::Volume
+    paths: [Iops, Throughput]
+    when: [VolumeType]
+    is: [gp2, sc1, st1, standard]
+  - type: AWS::EC2::Volume
+    paths: [Throughput]
+    when: [VolumeType]
+    is: [io1, io2]
+  - type: AWS::ECS::Service
+    paths: [CapacityProviderStrategy, LaunchType]
+    when: [CapacityProviderStrategy, LaunchType]
+  - type: AWS::ElastiCache::ReplicationGroup
+    paths: [AuthToken]
+    when: [UserGroupIds]
+  - type: AWS::ElastiCache::User
+    paths: [AuthenticationMode, NoPasswordRequired, Passwords]
+    when: [AuthenticationMode, NoPasswordRequired, Passwords]
+  - type: AWS::ElasticBeanstalk::Environment
+    paths: [PlatformArn]
+    when: [SolutionStackName, TemplateName]
+  - type: AWS::ElasticLoadBalancingV2::Listener
+    paths: [AlpnPolicy, Certificates, MutualAuthentication, SslPolicy]
+    when: [Protocol]
+    is: [HTTP, TCP, TCP_UDP, UDP]
+  - type: AWS::ElasticLoadBalancingV2::LoadBalancer
+    paths: [SubnetMappings, Subnets]
+    when: [SubnetMappings, Subnets]
+  - type: AWS::ElasticLoadBalancingV2::TargetGroup
+    paths: [HealthCheckPath, Matcher]
+    when: [HealthCheckProtocol]
+    is: [TCP]
+  - type: AWS::GameLift::MatchmakingConfiguration
+    paths: [GameSessionQueueArns]
+    when: [FlexMatchMode]
+    is: [STANDALONE]
+  - type: AWS::Glue::MLTransform
+    paths: [MaxCapacity, NumberOfWorkers, WorkerType]
+    when: [MaxCapacity, NumberOfWorkers, WorkerType]
+  - type: AWS::GuardDuty::Detector
+    paths: [DataSources, Features]
+    when: [DataSources, Features]
+  - type: AWS::Location::APIKey
+    paths: [ExpireTime, NoExpiry]
+    when: [ExpireTime, NoExpiry]
+  - type: AWS::MGN::ReplicationConfigurationTemplate
+    paths: [EbsEncryptionKeyArn]
+    when: [EbsEncryption]
+    is: [DEFAULT]
+  - type: AWS::MemoryDB::Cluster
+    paths: [SnsTopicArn]
+    when: [SnsTopicStatus]
+    is: [inactive]
+  - type: AWS::RDS::DBCluster
+    paths: [MonitoringRoleArn]
+    when: [MonitoringInterval]
+    is: ["0"]
+  - type: AWS::RDS::DBCluster
+    paths: [PerformanceInsightsKmsKeyId, PerformanceInsightsRetentionPeriod]
+    when: [PerformanceInsightsEnabled]
+    is: ["false"]
+  - type: AWS::RDS::DBInstance
+    paths: [Iops, StorageThroughput]
+    when: [StorageType]
+    is: [gp2, standard]
+  - type: AWS::RDS::DBInstance
+    paths: [MonitoringRoleArn]
+    when: [MonitoringInterval]
+    is: ["0"]
+  - type: AWS::RDS::DBInstance
+    paths: [PerformanceInsightsKMSKeyId, PerformanceInsightsRetentionPeriod]
+    when: [EnablePerformanceInsights]
+    is: ["false"]
+  - type: AWS::RDS::DBInstance
+    paths: [ProcessorFeatures]
+    when: [UseDefaultProcessorFeatures]
+    is: ["true"]
+  - type: AWS::RUM::AppMonitor
+    paths: [Domain, DomainList]
+    when: [Domain, DomainList]
+  - type: AWS::Redshift::Cluster
+    paths: [ElasticIp]
+    when: [PubliclyAccessible]
+    is: ["false"]
+  - type: AWS::Redshift::Cluster
+    paths: [NumberOfNodes]
+    when: [ClusterType]
+    is: [single-node]
+  - type: AWS::Route53GlobalResolver::FirewallRule
+    paths: [BlockOverrideDnsType, BlockOverrideDomain, BlockOverrideTtl, BlockResponse]
+    when: [Action]
+    is: [ALERT, ALLOW]
+  - type: AWS::SQS::Queue
+    paths: [SqsManagedSseEnabled]
+    when: [KmsMasterKeyId]
+  - type: AWS::SSM::Association
+    paths: [Targets]
+    when: [InstanceId]
+  - type: AWS::SecretsManager::RotationSchedule
+    paths: [RotationLambdaARN]
+    when: [ExternalSecretRotationRoleArn, HostedRotationLambda]
+  - type: AWS::ServiceCatalog::CloudFormationProvisionedProduct
+    paths: [ProductId, ProductName]
+    when: [ProductId, ProductName]
+  - type: AWS::ServiceCatalog::CloudFormationProvisionedProduct
+    paths: [ProvisioningArtifactId, ProvisioningArtifactName]
+    when: [ProvisioningArtifactId, ProvisioningArtifactName]
+  - type: AWS::StepFunctions::StateMachine
+    paths: [DefinitionString]
+    when: [Definition, DefinitionS3Location]
+  - type: AWS::Transfer::Agreement
+    paths: [BaseDirectory, CustomDirectories]
+    when: [BaseDirectory, CustomDirectories]
+  - type: AWS::Transfer::Connector
+    paths: [EgressConfig, Url]
+    when: [EgressConfig, Url]
+  - type: AWS::Transfer::User
+    paths: [HomeDirectory, HomeDirectoryMappings]
+    when: [HomeDirectory, HomeDirectoryMappings]
 
 # Names of write-only inputs, in any type, that only control how a request runs or name the origin of the initial data.
 # Nothing of them stays in effect, so their removal causes no warning. `*` stands for the rest of a name.

@@ -6,7 +6,8 @@ type's schema `sets`, `defaults`, `writeOnly` and `createOnly`.
 Each edit is made in both directions, against a Cloud Control that returns what it gets, apart from write-only values.
 The provider gets the calls of a deployment, and has its default settings. The handler must get the model that a fresh
 create sends, and the next plan must be empty. A replacement passes only if a create-only value changed, and a warning
-only if it names the property. Only a replacement may stop, and the consent that its error prints must let it pass.
+only if it names the property. A replacement may stop, and the consent that its error prints must let it pass.
+So may the removal of a value that AWS keeps, and the edit must pass once that input is restored.
 Each edit of a policy is repeated after someone has added a Deny to it, which the update must not remove.
 The exceptions, in provider/compat/real-edits.tsv, would delete a resource for a successor that violates its schema.
 """
@@ -34,9 +35,15 @@ from engine import State
 SAMPLE_PAIRS = 350
 CONSENTED = "replaced with a consent"
 INVALID = "stopped for an invalid successor"
+KEPT_WARNS, KEPT_FAILS = "updated with a warning about a kept value", "failed once for a lasting value"
+KEPT_STOPS = {
+    "stopped for a kept grant": re.compile(r"removing (\S+) would not end the access"),
+    "stopped for a kept reference": re.compile(r"keep using the value of (.+?) after its removal"),
+}
+KEPT = (KEPT_WARNS, KEPT_FAILS, *KEPT_STOPS)
 DENY_KEPT, DENY_STOPS = "kept an added Deny", "stopped for an added Deny"
 DENY = {"Sid": "AddedByHand", "Effect": "Deny", "Action": "*", "Resource": "*"}
-PASSING = ("updated", "updated with a warning", "equivalent", "replaced", CONSENTED, "lost with a warning")
+PASSING = ("updated", "updated with a warning", "equivalent", "replaced", CONSENTED, "lost with a warning", *KEPT)
 CONSENT = re.compile(r"pulumi config set --path 'aws-native:allowDataLossOnce\.(\w+)' '(.+)' --stack ")
 RUNS = itertools.count()
 
@@ -186,6 +193,8 @@ class Trial:
         except wire.Failure as error:
             if causes and "AWS is likely to reject the new resource" in error.text:
                 return Verdict(INVALID, error.text)
+            if not causes and (verdict := self.kept_value(old, fresh, error)):
+                return verdict
             consent = CONSENT.search(error.text)
             if not (consent and causes):
                 return Verdict("stopped", error.text)
@@ -210,7 +219,22 @@ class Trial:
             return Verdict("not settled")
         if not edits:
             return Verdict("equivalent", warnings)
+        if any("AWS keeps the current value" in warning for warning in warnings):
+            return Verdict(KEPT_WARNS, warnings)
         return Verdict("updated with a warning" if warnings else "updated", warnings)
+
+    def kept_value(self, old: Created, fresh: Created, error: wire.Failure) -> Verdict | None:
+        """Judges an error about a removed value that AWS keeps, and takes its step."""
+        if error.init_failed and "the update is complete, but" in error.text:
+            return Verdict(KEPT_FAILS, error.text)
+        found = {kind: ", ".join(pattern.findall(error.text)) for kind, pattern in KEPT_STOPS.items()}
+        named = {re.split(r"[.[]", path)[0].lower() for paths in found.values() for path in paths.split(", ")}
+        restored = {name: value for name, value in old.program.items() if name.lower() in named}
+        if not restored or self.cloud.of("UpdateResource") or fresh.program | restored == fresh.program:
+            return None
+        verdict = self.edit(old, self.create(fresh.program | restored))
+        kind = next(kind for kind, paths in found.items() if paths)
+        return Verdict(kind, list(restored)) if verdict.kind in PASSING else verdict
 
     def edit_beside_deny(self, old: Created, fresh: Created) -> Verdict | None:
         live = without(old.model, self.pair["writeOnly"])
@@ -288,7 +312,7 @@ def measure(label: str, binary: Path, pairs: list[Json], verbose: bool) -> set[s
         for pair in pairs:
             for direction, (kind, detail) in Trial(session, pair).run().items():
                 counts[kind] += 1
-                if kind in (CONSENTED, INVALID):
+                if kind in (CONSENTED, INVALID, *KEPT):
                     stops[kind, pair["type"]] += 1
                 passes = (
                     kind == INVALID

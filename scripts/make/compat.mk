@@ -102,6 +102,12 @@ real-edits: generate $(GRPC_PYTHON) ## Check that edits from the history of publ
 	@$(TARGET)/replay/bin/python -B scripts/compat/real_edits.py $(TARGET)/debug/$(PLUGIN) "$(FACTS)" \
 		$(if $(SAMPLE),--sample $(SAMPLE)) --only '$(value ONLY)' $(if $(PEER),--peer "$(PEER)") $(if $(VERBOSE),--verbose)
 
+.PHONY: measured
+measured: generate $(GRPC_PYTHON) ## Check updates against what was measured on AWS: FACTS=DIR [ONLY=KINDS-OR-TYPES] [PEER=DIR]
+	@$(REQUIRE_FACTS)
+	@$(BUILD) --bin $(PLUGIN)
+	@$(TARGET)/replay/bin/python -B scripts/compat/measured.py $(TARGET)/debug/$(PLUGIN) "$(FACTS)" --only '$(value ONLY)' $(if $(PEER),--peer "$(PEER)")
+
 # The script of each MODE of `make drift`, with its own options.
 DRIFT_repairs = drift_sweep.py $(if $(PEER),--peer "$(PEER)")
 DRIFT_unplanned-writes = unplanned_writes.py $(if $(SAVE),--save "$(SAVE)") $(if $(BASELINE),--baseline "$(BASELINE)")

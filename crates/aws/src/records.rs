@@ -6,11 +6,13 @@ use lifecycle::diagnostics::commands::ProviderFlags;
 use lifecycle::model::shared_lists::SharedList;
 use lifecycle::records::Records;
 use lifecycle::step::Steps;
+use value::Urn;
 
 use super::journal::claims::{Claims, Fact};
 use super::journal::uploads::Uploads;
 use super::journal::{Journal, Place};
 use crate::clock::Clock;
+use crate::config::IgnoredRules;
 
 /// The records of one run. The default ones persist nothing.
 #[derive(Debug, Default)]
@@ -22,6 +24,7 @@ pub struct RunRecords {
     pub claims: Claims,
     /// The flags that address this provider in the commands that messages print.
     pub flags: ProviderFlags,
+    pub ignored_rules: IgnoredRules,
 }
 
 impl RunRecords {
@@ -49,6 +52,10 @@ impl Records for RunRecords {
 
     fn flags(&self) -> ProviderFlags {
         self.flags.clone()
+    }
+
+    fn ignores_rule(&self, rule: &str, urn: &Urn) -> bool {
+        self.ignored_rules.ignores(rule, urn)
     }
 
     fn is_deployment(&self) -> bool {

@@ -41,6 +41,8 @@ fn updates(table: &Updates) -> TokenStream {
     };
     TokenStream::from_iter([
         structs::emit("Row", sections),
+        structs::emit("Granting", sections! { table: granting }),
+        structs::emit("Superseded", sections! { table: superseded }),
         list("PROTECTIVE", &table.protective),
         list("REQUEST_OPTIONS", &table.request_options),
     ])

@@ -1,5 +1,7 @@
 //! What the rules need to know of the run that a call belongs to.
 
+use value::Urn;
+
 use crate::diagnostics::commands::ProviderFlags;
 use crate::model::shared_lists::SharedList;
 use crate::step::Steps;
@@ -11,6 +13,9 @@ pub trait Records: Sync {
 
     /// The flags that address this provider in the commands that messages print.
     fn flags(&self) -> ProviderFlags;
+
+    /// Whether the setting `ignoreRules` lists the rule for this resource.
+    fn ignores_rule(&self, rule: &str, urn: &Urn) -> bool;
 
     /// Whether the caller is the engine, and the provider resource is in its state.
     fn is_deployment(&self) -> bool;

@@ -21,14 +21,20 @@ macro_rules! records {
 }
 
 /// Declares [`Row`](crate::fields::Row)s: records that also have a `type`, a `source` and an `evidence`.
+/// The last two are omitted if the comment of a section gives one source for all its rows.
 macro_rules! rows {
-    ($($name:ident { $($field:ident: $ty:ty $(= $default:ident)?),* $(,)? })*) => {$(
+    (without a source: $($name:ident $fields:tt)*) => {
+        $($crate::declare::rows! { @row $name $fields {} })*
+    };
+    ($($name:ident $fields:tt)*) => {
+        $($crate::declare::rows! { @row $name $fields { source: String, evidence: $crate::formats::Evidence, } })*
+    };
+    (@row $name:ident { $($field:ident: $ty:ty $(= $default:ident)?),* $(,)? } { $($credit:tt)* }) => {
         $crate::declare::records! {
             $name {
                 r#type: $crate::names::CfnType,
                 $($field: $ty $(= $default)?,)*
-                source: String,
-                evidence: $crate::formats::Evidence,
+                $($credit)*
             }
         }
 
@@ -38,7 +44,7 @@ macro_rules! rows {
                 vec![("cfn_type", self.r#type.as_field()), $((stringify!($field), self.$field.as_field())),*]
             }
         }
-    )*};
+    };
 }
 
 /// Declares enums without data.

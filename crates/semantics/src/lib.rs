@@ -10,11 +10,13 @@
 //! | `fields` | a row as a list of fields, from which the build script of `lifecycle` generates structs |
 //! | `declare` | the macros that declare a format |
 //! | `formats`, `updates`, `writes` | the formats |
+//! | `kept_values` | one table that is read in place |
 //! | `tables` | all tables together |
 
 mod declare;
 pub mod fields;
 pub mod formats;
+pub mod kept_values;
 pub mod names;
 mod tables;
 pub mod updates;

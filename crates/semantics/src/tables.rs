@@ -7,9 +7,9 @@ use crate::names::{CfnType, Reference, Scope};
 use crate::updates::Updates;
 use crate::writes::Writes;
 
-/// The tab-separated tables that name properties, each with the zero-based columns of the type and the path.
+/// The tab-separated tables that name properties, each with the zero-based columns of the type and the paths.
 const TSV_FILES: &[(&str, usize, usize)] =
-    &[("credentials.tsv", 0, 1), ("omitted.tsv", 2, 3), ("service-names.tsv", 0, 1)];
+    &[("credentials.tsv", 0, 1), ("kept-values.tsv", 0, 1), ("omitted.tsv", 2, 3), ("service-names.tsv", 0, 1)];
 
 macro_rules! tables {
     ($($field:ident: $ty:ty = $name:literal,)*) => {
@@ -65,9 +65,15 @@ tables! {
 fn tsv_paths(file: &str, text: &str) -> Vec<Reference> {
     let Some(&(file, cfn_type, path)) = TSV_FILES.iter().find(|(name, ..)| *name == file) else { return Vec::new() };
     let rows = (1..).zip(text.lines()).filter(|(_, row)| !row.is_empty() && !row.starts_with('#'));
-    let references = rows.map(|(line, row)| {
-        let cell = |column| row.split('\t').nth(column).unwrap_or_default().to_owned();
-        Reference { file, line, cfn_type: Some(cell(cfn_type)), path: cell(path) }
+    let references = rows.flat_map(|(line, row)| {
+        let cell = move |column| row.split('\t').nth(column).unwrap_or_default();
+        let cfn_type = Some(cell(cfn_type).to_owned());
+        cell(path).split(' ').map(move |path| Reference {
+            file,
+            line,
+            cfn_type: cfn_type.clone(),
+            path: path.to_owned(),
+        })
     });
     references.collect()
 }

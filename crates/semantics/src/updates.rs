@@ -14,6 +14,8 @@ records! {
         protective: Vec<String>,
         not_protective: Vec<NotProtective>,
         removed: Vec<Removed>,
+        granting: Vec<Granting>,
+        superseded: Vec<Superseded>,
         request_options: Vec<String>,
         formats: Vec<Format>,
         unchangeable: Vec<Unchangeable>,
@@ -53,6 +55,8 @@ rows! {
         when: Option<Path>,
         is: Vec<String> = default,
         entries: bool = default,
+        identity: Vec<Member> = default,
+        fails: bool = default,
     }
     Format { paths: Vec<Path>, of: Path, unless_changed: Vec<Path> = default }
     Unchangeable {
@@ -85,6 +89,12 @@ rows! {
     Ordered { paths: Vec<Path>, when: Path, is: Vec<String> }
     Independent { paths: Vec<Path>, key: Member }
     NotImported { paths: Vec<Path>, entry: BTreeMap<Member, String>, key: Option<Member> }
+}
+
+rows! {
+    without a source:
+    Granting { paths: Vec<Path>, is: Vec<String>, instead: String }
+    Superseded { paths: Vec<Path>, when: Vec<Path>, is: Vec<String> = default }
 }
 
 choices! {

@@ -202,8 +202,11 @@ impl Provider {
         // The leak is small, because a run is configured once.
         let settings = Box::leak(Box::new(configuration.settings.clone()));
         let flags = configuration.stack.flags(urn, &session.region, configuration.connection.profile.as_deref());
-        let records =
-            Arc::new(RunRecords { flags, ..self.open_records(&configuration, &session.region, provider).await });
+        let records = Arc::new(RunRecords {
+            flags,
+            ignored_rules: configuration.stack.ignored_rules.clone(),
+            ..self.open_records(&configuration, &session.region, provider).await
+        });
         self.inflight.set_records(records.clone());
         let session = Arc::new(session);
         let home = self.new_clients(run, &configuration, session.clone(), records.clone());

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle::change::kept::KEPT_VALUE_RULE;
 use lifecycle::inputs::validate::rules::UNREADABLE_RULE;
 use value::{Map, Urn};
 
@@ -12,7 +13,7 @@ const KEY: &str = "ignoreRules";
 /// The name by which the setting silences the warning about a composite `id`.
 pub const COMPOSITE_ID_RULE: &str = "composite-id";
 
-/// The rules that Check does not report.
+/// The rules that the provider does not apply.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct IgnoredRules(Vec<Entry>);
 
@@ -53,7 +54,7 @@ impl IgnoredRules {
             if names.is_empty()
                 || names
                     .iter()
-                    .chain([&COMPOSITE_ID_RULE, &UNREADABLE_RULE])
+                    .chain([&COMPOSITE_ID_RULE, &KEPT_VALUE_RULE, &UNREADABLE_RULE])
                     .any(|name| name.eq_ignore_ascii_case(&entry.rule))
             {
                 return None;

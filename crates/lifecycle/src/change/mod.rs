@@ -1,5 +1,6 @@
 //! Computes the diff, the JSON patch and the previewed outputs of a change.
 
+pub mod kept;
 pub(crate) mod obstacles;
 pub mod patch;
 pub mod plan;

@@ -52,6 +52,8 @@ topics! {
     GUESSED_SECRET = 233,
     UNLISTED_ITEM = 234,
     CLASSIC_SETTINGS = 235,
+    KEPT_VALUE = 236,
+    LASTING_VALUE = 237,
 }
 
 impl fmt::Display for Topic {

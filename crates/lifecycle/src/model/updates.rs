@@ -101,6 +101,8 @@ pub(crate) fn resolve(resource: Resource, path: &str) -> Option<Target> {
 
 #[cfg(test)]
 mod tests {
+    use semantics::kept_values;
+
     use super::*;
     use crate::model::marks::Mark;
 
@@ -147,7 +149,18 @@ mod tests {
             }
         }
 
-        for row in NOT_RESENT.iter().chain(&RESENT).chain(&REMOVED) {
+        for row in &GRANTING {
+            assert!(row.paths.iter().all(|path| kept_values::lists(row.cfn_type, path)), "{}", row.cfn_type);
+        }
+
+        for row in REMOVED.iter().filter(|row| row.fails || !row.identity.is_empty()) {
+            assert!(row.advice.is_some() || !row.fails, "{} has no step", row.cfn_type);
+            assert!(row.identity.len() <= 2 && (row.entries || row.identity.is_empty()), "{}", row.cfn_type);
+        }
+
+        let is_measured = |row: &Row| row.paths.iter().all(|path| kept_values::lists(row.cfn_type, path));
+        let of_hidden_values = REMOVED.iter().filter(|row| row.reset.is_some() || row.entries || !is_measured(row));
+        for row in NOT_RESENT.iter().chain(&RESENT).chain(of_hidden_values) {
             for path in row.paths {
                 let place = target(row, path).place;
                 assert!(

@@ -11,6 +11,7 @@ mod delete;
 mod diff;
 mod failed_write;
 mod immutable_drift;
+mod kept;
 mod missing;
 mod name_tracker;
 mod order;

@@ -11,17 +11,19 @@ use std::collections::BTreeSet;
 
 use metadata::view::{Operation, Resource};
 use tokio::time::Instant;
-use value::{Map, Value};
+use value::{Map, PropertyPath, Value};
 
 use super::advice::held_stack::{self, Unfinished};
 use super::advice::hidden::RefreshStep;
 use super::advice::refused_update::Attempt;
 use super::advice::replacement::Order;
 use super::converge::{Calls, UpdateOutcome};
+use super::kept::Removed;
 use super::second_attempt::converge_or_omit;
 use super::sides::Sides;
 use super::unreadable::ReadFallback;
 use super::{Lifecycle, failed_write, operation, order, unconvertible};
+use crate::change::kept::Edit;
 use crate::change::patch::verify::PatchError;
 use crate::change::patch::{self, Decision, Intent, Preserved, Refusal, Restored, Retry, Stop};
 use crate::change::plan::{Plan, ignore};
@@ -86,7 +88,9 @@ impl Lifecycle<'_> {
             return Err(refused(message));
         }
 
+        let removed = Removed::of(self, &request, &sides, &plan)?;
         let mut warnings = advice::unseen_inputs::of_update(resource, &sides);
+        warnings.extend(removed.warnings(request.preview));
         warnings.extend(advice::unseen_inputs::resent(resource, &sides, &plan));
         warnings.extend(advice::hidden::of_update(resource_type, &sides, &plan));
         warnings.extend(advice::shared_lists::omitted(&sides.omitted));
@@ -116,6 +120,7 @@ impl Lifecycle<'_> {
             schema: schema.as_deref(),
             plan,
             sides: &sides,
+            removed: &removed,
             name,
             calls: Calls {
                 read: operation(resource, Operation::Read, &request.urn, request.timeout, None),
@@ -125,14 +130,15 @@ impl Lifecycle<'_> {
             },
             cloud: ReadFallback::new(cloud, resource_type, sides.state.inputs()),
         };
-        updater.run(&sides.state, &sides.news).await.map_err(|error| match error {
+        let outputs = updater.run(&sides.state, &sides.news).await.map_err(|error| match error {
             UpdateError::Failed(failure) if sides.state.is_unsettled() => {
                 let is_created = sides.state.creation() == Creation::Complete;
                 let write = if is_created { Unfinished::Update } else { Unfinished::Create };
                 held_stack::with_exclusion(failure, write, Pulumi::for_step(&request.urn), &request.urn)
             }
             UpdateError::Failed(failure) | UpdateError::NeedsRefresh(failure) => failure,
-        })
+        })?;
+        removed.fail_once(&request.id, outputs)
     }
 
     /// Whether the state is settled with these inputs. [`Self::update`] would take that as a write to finish.
@@ -157,6 +163,7 @@ struct Updater<'a, T> {
     plan: Plan,
     /// The sides of the plan.
     sides: &'a Sides<'a>,
+    removed: &'a Removed,
     name: Option<NameOrigin>,
     calls: Calls<'a>,
     cloud: T,
@@ -191,7 +198,7 @@ impl<T: CloudControl> Updater<'_, T> {
             Some(advice::failed_status::after_create(resource, &self.request.urn, Some(status), self.order()))
         };
         // An empty plan finishes a failed write that the state does not record, such as the Go provider's.
-        if self.plan.is_empty() && !state.is_unsettled() {
+        if self.plan.is_empty() && !state.is_unsettled() && !self.removed.has_failed_once {
             state = Cow::Owned(state.into_owned().with_unknown_failure());
         }
 
@@ -256,6 +263,9 @@ impl<T: CloudControl> Updater<'_, T> {
                 if let Some(message) = broken(&after) {
                     return Err(refused(message).into());
                 }
+                if let paths @ [_, ..] = &self.still_in_use(sent, &after)[..] {
+                    return Err(refused(advice::kept::still_in_use(paths)).into());
+                }
                 let updated = record(state.updated(sent, after));
                 (if keeps_mark { updated.with_unsent(marked, &live) } else { updated }, None)
             }
@@ -265,7 +275,14 @@ impl<T: CloudControl> Updater<'_, T> {
                 match broken(&after) {
                     Some(message) if self.plan.is_empty() => return Err(refused(message).into()),
                     Some(message) => (state.update_failed(write, after, None), Some(message)),
-                    None => (record(self.verify(&state, sent, after).await), None),
+                    None => match self.verify(&state, sent, after).await {
+                        Ok(updated) => (record(updated), None),
+                        // Without a partial state, the engine also keeps the dependency on the resource that is in use.
+                        Err((after, message)) if after == live && !self.needs_partial_state(&state, write) => {
+                            return Err(refused(message).into());
+                        }
+                        Err((after, message)) => (state.update_failed(write, after, None), Some(message)),
+                    },
                 }
             }
             UpdateOutcome::Gone => return Err(not_found(resource, self.request)),
@@ -477,18 +494,40 @@ impl<T: CloudControl> Updater<'_, T> {
         order::of(self.resource_type.resource, &self.request.urn, self.name, self.sides)
     }
 
+    fn still_in_use(&self, Write { old, new, live }: Write<'_>, after: &Map) -> Vec<PropertyPath> {
+        Edit { resource_type: self.resource_type, olds: old, news: new }.still_in_use(live, after)
+    }
+
+    /// Whether a failed update must store a state although no read shows a change.
+    fn needs_partial_state(&self, state: &StoredState, write: Write<'_>) -> bool {
+        state.must_remember(write) || self.lifecycle.has_drift_note(&self.request.olds)
+    }
+
     /// Returns the state after a successful update, and warns about changes that repeated reads do not show.
-    async fn verify(&self, state: &StoredState, write: Write<'_>, mut after: Map) -> StoredState {
+    ///
+    /// # Errors
+    ///
+    /// The last read and a message, if that read still names a resource that the update has removed from the inputs.
+    async fn verify(
+        &self,
+        state: &StoredState,
+        write: Write<'_>,
+        mut after: Map,
+    ) -> Result<StoredState, (Map, String)> {
         let object = Object::of(self.resource_type);
         let mut repeats = 0;
         loop {
             let normalized = state.last_write(write.live).confirmed_by(object, write.old, write.new, &after);
+            let in_use = self.still_in_use(write, &after);
+            let failure = (!in_use.is_empty()).then(|| (after.clone(), advice::kept::still_in_use(&in_use)));
             let updated = state.updated(write, after);
-            let unapplied = Unapplied::of_update(write.old, &updated, object);
+            let mut unapplied = Unapplied::of_update(write.old, &updated, object);
+            unapplied.retained.retain(|(path, _)| !self.removed.explains(path));
             let mut survivors = state.survivors(write, &updated);
             survivors.retain(|found| !found.labels.is_empty() && !normalized.contains(&found.property));
 
-            let is_in_doubt = !unapplied.is_empty() || !normalized.is_empty() || !survivors.is_empty();
+            let is_in_doubt =
+                failure.is_some() || !unapplied.is_empty() || !normalized.is_empty() || !survivors.is_empty();
             if is_in_doubt
                 && self.cloud.may_read_again(repeats).await
                 && let Ok(model) = self.read().await
@@ -498,12 +537,15 @@ impl<T: CloudControl> Updater<'_, T> {
                 continue;
             }
 
+            if let Some(failure) = failure {
+                return Err(failure);
+            }
             let mut warnings = advice::unapplied::warnings(&unapplied, &self.request.urn);
             warnings.extend(survivors.iter().filter_map(advice::survivors::warning));
             for warning in warnings.into_iter().chain(advice::unapplied::own_form(&normalized)) {
                 self.cloud.warn(self.calls.update.urn, &warning).await;
             }
-            return updated.with_unapplied(&unapplied.ineffective);
+            return Ok(updated.with_unapplied(&unapplied.ineffective));
         }
     }
 

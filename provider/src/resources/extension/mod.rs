@@ -62,10 +62,8 @@ impl Extension {
         records: Option<&dyn Records>,
     ) -> Result<CheckResult, Failure> {
         let inputs = std::mem::take(&mut request.news);
-        let is_incomplete = is_unknown(&inputs, PROPERTIES)
-            || SETTINGS.iter().any(|name| field(&inputs, name).is_some_and(Value::contains_unknown));
         let mut definition = match Definition::parse(&inputs) {
-            Ok(definition) if !is_incomplete => definition,
+            Ok(definition) if !is_incomplete(&inputs) => definition,
             result => {
                 return Ok(CheckResult {
                     inputs,
@@ -211,12 +209,16 @@ impl Extension {
         records: &dyn Records,
         cloud: &AwsCloud,
     ) -> Result<Map, Failure> {
-        if request.preview {
+        let recorded = inputs::recorded(&request.olds, request.old_inputs.as_ref());
+        let keeps_type = recorded.as_ref().is_ok_and(|olds| changes(&[TYPE], olds, &request.news).is_empty());
+        // A preview goes on only for the stops and warnings of the plan.
+        if request.preview && (!keeps_type || is_incomplete(&request.news) || Definition::parse(&request.news).is_err())
+        {
             return Ok(unknown_outputs());
         }
 
-        let old_inputs = inputs::recorded(&request.olds, request.old_inputs.as_ref())?;
-        if !changes(&[TYPE], old_inputs, &request.news).is_empty() {
+        let old_inputs = recorded?;
+        if !keeps_type {
             return Err(Failure::invalid_argument(
                 "changing the type of an extension resource requires a replacement; run `pulumi up --replace`",
             ));
@@ -234,6 +236,7 @@ impl Extension {
         };
 
         match self.lifecycle(resource, Some(records)).update(flat, cloud).await {
+            Ok(_) if request.preview => Ok(unknown_outputs()),
             Ok(state) => Ok(nest_state(&request.news, state)),
             Err(failure) => Err(nest_failure(old_inputs, failure)),
         }
@@ -267,6 +270,11 @@ impl Extension {
 /// The old inputs of every call, as for a standard resource: the engine's copy, if the caller has sent one.
 fn latest<'a>(engine: Option<&'a Map>, recorded: &'a Map) -> &'a Map {
     engine.filter(|inputs| field(inputs, TYPE).is_some()).unwrap_or(recorded)
+}
+
+fn is_incomplete(inputs: &Map) -> bool {
+    is_unknown(inputs, PROPERTIES)
+        || SETTINGS.iter().any(|name| field(inputs, name).is_some_and(Value::contains_unknown))
 }
 
 fn unknown_outputs() -> Map {

@@ -19,6 +19,7 @@ mod failed_updates;
 mod immutable_drift;
 mod interrupted;
 mod invalid_successors;
+mod kept_values;
 mod long_errors;
 mod new_entries;
 mod omitted_drift;

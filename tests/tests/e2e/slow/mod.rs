@@ -9,6 +9,7 @@ mod generated_model;
 mod hand_written_in_engine;
 mod imported_values;
 mod interop;
+mod kept_values;
 mod live;
 mod load;
 #[cfg(unix)]

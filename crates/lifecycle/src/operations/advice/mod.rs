@@ -36,6 +36,7 @@ pub mod held_stack;
 pub(super) mod hidden;
 pub(super) mod ignored;
 pub mod interrupted;
+pub(super) mod kept;
 mod mentions;
 pub(super) mod patch_size;
 pub(super) mod refusal;

@@ -2,7 +2,6 @@
 //!
 //! CloudFormation gives every handler the template's properties. Cloud Control gives the read and delete handlers only the
 //! identifier, so `finalSnapshotName` takes no snapshot, and a schedule is looked up in the default group.
-//! The update handler gets a read as the previous model, so it cannot see that a write-only input was removed.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +9,6 @@ use metadata::view::Resource;
 use value::Map;
 
 use crate::change::plan::Plan;
-use crate::change::removals::{self, Remedy, Removal};
 use crate::model::containers::Container;
 use crate::model::marks::Mark;
 use crate::model::substitutions;
@@ -35,7 +33,6 @@ pub(in crate::operations) fn of_update(resource: Resource, sides: &Sides<'_>) ->
     let (olds, news) = (sides.state.inputs(), &*sides.news);
     let mut warnings = warnings(resource, olds, news);
     let Some(olds) = olds else { return warnings };
-    warnings.extend(removals::find(resource, olds, news).iter().filter_map(of_removal));
     for (template, substitutions) in substitutions::stale_templates(resource, olds, news) {
         if sides.ignore_changes.overlaps_property(template) {
             warnings.push(format!(
@@ -82,19 +79,6 @@ pub(in crate::operations) fn resent(resource: Resource, sides: &Sides<'_>, plan:
         ))
     };
     updates::rows(&NOT_RESENT, resource).filter_map(warning).collect()
-}
-
-fn of_removal(removal: &Removal) -> Option<String> {
-    let Remedy::Warn { advice, is_partial } = removal.remedy else { return None };
-    Some(format!(
-        "removing {}{} {} no effect in AWS.\n  \
-         Cloud Control cannot read this property back, so it does not notice the removal.\n  \
-         next step: {}.",
-        if is_partial { "items of " } else { "" },
-        removal.path,
-        if is_partial || advice.is_some() { "has" } else { "may have" },
-        advice.unwrap_or("set the value that you want explicitly, or make the change directly in AWS")
-    ))
 }
 
 /// The messages for inputs that should affect a delete but cannot.

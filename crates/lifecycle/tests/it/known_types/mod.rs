@@ -26,6 +26,7 @@ mod ignored_keys;
 mod immutable_drift;
 mod imports;
 mod inapplicable;
+mod kept_values;
 mod last_write;
 mod lasting_faults;
 mod long_lists;

@@ -46,9 +46,14 @@ fn every_value_passes_check() {
             if parent.is_empty() && when.is_some_and(|property| !property.input()) {
                 continue;
             }
-            for text in items(&row["is"]).iter().filter_map(Json::as_str) {
-                let value = serde_json::from_str(text).unwrap_or_else(|_| text.into());
-                values.push((&row["type"], format!("{parent}{}", row["when"].as_str().unwrap()), value));
+            let inputs = match &row["when"] {
+                Json::Null => vec![path.to_owned()],
+                Json::String(when) => vec![format!("{parent}{when}")],
+                whens => items(whens).iter().map(|when| when.as_str().unwrap().to_owned()).collect(),
+            };
+            for text in items(&row["is"]).iter().chain([&row["instead"]]).filter_map(Json::as_str) {
+                let value: Json = serde_json::from_str(text).unwrap_or_else(|_| text.into());
+                values.extend(inputs.iter().map(|input| (&row["type"], input.clone(), value.clone())));
             }
         }
     }

@@ -43,6 +43,10 @@ impl Records for TestRun {
         ProviderFlags::default()
     }
 
+    fn ignores_rule(&self, _: &str, _: &value::Urn) -> bool {
+        false
+    }
+
     fn is_deployment(&self) -> bool {
         false
     }

@@ -1,7 +1,10 @@
 //! Collects the notes on one resource type and on the paths of its inputs.
 
+use std::collections::BTreeMap;
+
 use metadata::model::{Property, Resource, Type};
 use semantics::formats::{Class, SharedList};
+use semantics::kept_values;
 
 use super::scope::{Note, Scope};
 use super::tables::{CREDENTIALS, TABLES, Tables, Updates, Writes};
@@ -10,6 +13,8 @@ use super::{capture, deletion, uploads};
 const DATA_OPTIONS: &str = "With the provider setting `protectData: true`, every replacement and delete needs consent. \
     The resource option `protect` prevents both, and `retainOnDelete` keeps the old resource. Deploy either option with \
     `pulumi up` before the change that deletes or replaces it.";
+
+const KEPT: &str = "AWS keeps the value if you remove this input";
 
 /// Sentences that point from a type to another one that its users need.
 const SEE_ALSO: [(&str, &str); 2] = [
@@ -135,12 +140,27 @@ impl Facts {
             };
             row.paths.iter().for_each(|path| self.add(resource, path, note.clone()));
         }
+        self.add_removals(resource, updates);
+    }
+
+    fn add_removals(&mut self, resource: &Resource, updates: &Updates) {
+        let cfn_type = resource.cfn_type.as_str();
+        let mut notes = BTreeMap::from_iter(kept_values::of(cfn_type).map(|path| (path, format!("{KEPT}."))));
+        for row in updates.granting.iter().filter(|row| row.r#type == cfn_type) {
+            let note = format!("{KEPT}; to end the access, set it to `{}`.", row.instead);
+            notes.extend(row.paths.iter().map(|path| (&**path, note.clone())));
+        }
         for row in updates.removed.iter().filter(|row| row.r#type == cfn_type) {
-            if let Some(advice) = &row.advice {
-                let note = Note::Other(format!("A removed value may stay in effect; {advice}."));
-                row.paths.iter().for_each(|path| self.add(resource, path, note.clone()));
+            for path in row.paths.iter().map(|path| &**path) {
+                let kept = if row.entries { "AWS keeps the items that you remove" } else { KEPT };
+                match &row.advice {
+                    _ if row.reset.is_some() => notes.remove(path),
+                    Some(advice) => notes.insert(path, format!("{kept}; {advice}.")),
+                    None => notes.insert(path, format!("{kept}.")),
+                };
             }
         }
+        notes.into_iter().for_each(|(path, note)| self.add(resource, path, Note::Other(note)));
     }
 
     fn add_writes(&mut self, resource: &Resource, writes: &Writes, kind: PackageKind) {

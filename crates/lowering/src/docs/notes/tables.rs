@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 
 use semantics::formats::{Class, NameRule, SharedList};
 use semantics::names::{CfnType, Name, Path};
-use semantics::updates::{Accepted, Conditional, Removed, Unchangeable};
+use semantics::updates::{Accepted, Conditional, Granting, Removed, Unchangeable};
 use semantics::writes::{Capture, Delete, DeleteOnly, Pitfall, TypeRow, Unreadable};
 use serde::Deserialize;
 
@@ -48,6 +48,7 @@ pub(super) struct Existence {
 #[derive(Deserialize)]
 pub(super) struct Updates {
     pub removed: Vec<Removed>,
+    pub granting: Vec<Granting>,
     pub unchangeable: Vec<Unchangeable>,
     pub conditional: Vec<Conditional>,
     pub accepted: Vec<Accepted>,

@@ -1,0 +1,79 @@
+//! What an update does about the removed inputs whose value AWS keeps. [`crate::change::kept`] has the rules.
+
+use value::{Map, PropertyPath};
+
+use super::sides::Sides;
+use super::{Lifecycle, advice};
+use crate::change::kept::{self, Edit, Effect, KEPT_VALUE_RULE, Kept};
+use crate::change::plan::Plan;
+use crate::model::requests::{Code, Failure, UpdateRequest};
+use crate::state::checkpoint;
+use crate::state::stored::Creation;
+
+#[derive(Default)]
+pub(super) struct Removed {
+    kept: Vec<Kept>,
+    superseded: Vec<PropertyPath>,
+    /// The engine repeats the update only because [`Self::fail_once`] has failed it, so no write is unfinished.
+    pub(super) has_failed_once: bool,
+}
+
+impl Removed {
+    /// # Errors
+    ///
+    /// The stop of the plan. It belongs to Update, which a preview calls too, because Diff cannot know whether
+    /// `replaceOnChanges` replaces the resource.
+    pub(super) fn of(
+        lifecycle: Lifecycle<'_>,
+        request: &UpdateRequest,
+        sides: &Sides<'_>,
+        plan: &Plan,
+    ) -> Result<Self, Failure> {
+        let Some(olds) = sides.recorded().inputs.filter(|_| plan.replaces.is_empty()) else {
+            return Ok(Self::default());
+        };
+        let edit = Edit { resource_type: lifecycle.resource_type, olds, news: &sides.news };
+        let outputs = sides.state.outputs();
+        let mut kept = edit.kept(outputs);
+
+        // After a failed create, the value may be the cause, so restoring it would not help. The last read then decides.
+        let is_lifted = lifecycle.records.is_some_and(|records| records.ignores_rule(KEPT_VALUE_RULE, &request.urn));
+        let is_created = sides.state.creation() == Creation::Complete;
+        kept.retain_mut(|kept| match kept.effect {
+            Effect::Grants { .. } if !is_lifted => true,
+            Effect::Refers if !is_lifted && is_created => true,
+            Effect::Grants { .. } | Effect::Refers => {
+                kept.effect = Effect::Stays { step: None };
+                !kept.is_readable
+            }
+            Effect::Lasts { .. } | Effect::Stays { .. } => true,
+        });
+        if let Some(message) = advice::kept::stop(&kept, &request.urn) {
+            return Err(Failure::Refused { code: Code::FailedPrecondition, message });
+        }
+
+        // The engine keeps its old inputs until an update succeeds.
+        let earlier =
+            request.old_inputs.as_ref().filter(|_| plan.is_empty()).map(|olds| Edit { olds, ..edit }.kept(outputs));
+        let has_failed_once = earlier.iter().flatten().any(|kept| matches!(kept.effect, Effect::Lasts { .. }));
+        Ok(Self { kept, superseded: edit.superseded(), has_failed_once })
+    }
+
+    pub(super) fn warnings(&self, is_preview: bool) -> Vec<String> {
+        advice::kept::warnings(&self.kept, is_preview)
+    }
+
+    /// Whether it is no news that the read after the update has a removed value at this path.
+    pub(super) fn explains(&self, path: &str) -> bool {
+        let mut known = self.kept.iter().map(|kept| &kept.path).chain(&self.superseded);
+        PropertyPath::parse(path).is_ok_and(|path| known.any(|outer| outer.contains(&path)))
+    }
+
+    /// Stores the outputs of a successful update with an error, if a removed value lasts until someone runs a command.
+    pub(super) fn fail_once(&self, id: &str, outputs: Map) -> Result<Map, Failure> {
+        let remaining = self.kept.iter().filter(|kept| !kept.is_readable || kept::shows(&outputs, &kept.path));
+        let Some(message) = advice::kept::lasting(remaining) else { return Ok(outputs) };
+        let inputs = checkpoint::inputs(&outputs).cloned().unwrap_or_default();
+        Err(Failure::InitFailed { id: id.to_owned(), properties: outputs, inputs, message })
+    }
+}
