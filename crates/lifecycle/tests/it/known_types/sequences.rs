@@ -103,15 +103,11 @@ async fn a_failed_update_does_not_change_the_plan_of_an_import() {
 
 #[tokio::test]
 async fn a_removed_input_that_stays_is_named() {
-    let live = json!({ "SqsManagedSseEnabled": false, "KmsMasterKeyId": "canary" });
-    let program = json!({ "sqsManagedSseEnabled": false, "kmsMasterKeyId": { "$secret": "canary" } });
+    let live = json!({ "DelaySeconds": 5, "KmsMasterKeyId": "canary" });
+    let program = json!({ "delaySeconds": 5, "kmsMasterKeyId": { "$secret": "canary" } });
     let mut stack = Deployment::created("sqs:Queue", &program, &live).await;
     stack.update_to(&json!({}), &live).await;
-    assert!(
-        stack.warnings().contains("value of kmsMasterKeyId, sqsManagedSseEnabled (\"false\") after"),
-        "{}",
-        stack.warnings()
-    );
+    assert!(stack.warnings().contains("value of delaySeconds (\"5\"), kmsMasterKeyId after"), "{}", stack.warnings());
 }
 
 #[tokio::test]

@@ -41,27 +41,25 @@ const CAUSE: &str =
     "no effect in AWS.\n  Cloud Control cannot read this property back, so it does not notice the removal.";
 
 #[tokio::test]
-async fn removed_replica_source_warns_and_advises_no_replacement() {
+async fn removed_replica_source_fails_once_and_advises_no_replacement() {
     let (old, live) = (json!({"sourceDbInstanceIdentifier": "primary"}), json!({"Engine": "mysql"}));
-    let plan = Deployment::created("rds:DbInstance", &old, &live).await.diff(&json!({}));
+    let mut stack = Deployment::created("rds:DbInstance", &old, &live).await;
+    let plan = stack.diff(&json!({}));
     assert!(plan.replaces.is_empty() && plan.warnings.is_empty(), "{plan:?}");
-    let warning = format!(
-        "removing sourceDbInstanceIdentifier has {CAUSE}\n  \
-         next step: a read replica is not promoted and keeps replicating; promote it in RDS with `aws rds \
-         promote-read-replica`."
-    );
-    let change = json!({"sourceDbInstanceIdentifier": null});
-    assert_eq!(edit("rds:DbInstance", &old, change, &live).await, (json!([]), warning));
+    let error = format!("{:?}", stack.update(&json!({})).await.unwrap_err());
+    assert!(error.contains("keeps replicating; promote it in RDS with `aws rds promote-read-replica`"), "{error}");
+    stack.update(&json!({})).await.unwrap();
+    assert_eq!(stack.cloud.patches().len(), 0);
 }
 
 #[tokio::test]
 async fn removal_without_a_known_reset_warns() {
-    let old = json!({"accessControl": "PublicRead"});
     let warning = format!(
-        "removing accessControl may have {CAUSE}\n  \
+        "removing cacheParameterGroupName may have {CAUSE}\n  \
          next step: set the value that you want explicitly, or make the change directly in AWS."
     );
-    assert_eq!(edit("s3:Bucket", &old, json!({"accessControl": null}), &json!({})).await, (json!([]), warning));
+    let (old, change) = (json!({"cacheParameterGroupName": "tuned"}), json!({"cacheParameterGroupName": null}));
+    assert_eq!(edit("elasticache:ReplicationGroup", &old, change, &json!({})).await, (json!([]), warning));
 
     let rules = |rule: Json| json!({"lifecycleConfiguration": {"rules": [rule]}});
     let rule = json!({"id": "a", "status": "Enabled"});
@@ -107,10 +105,10 @@ async fn nested_removal_is_reset_unless_its_parent_goes_too() {
 #[tokio::test]
 async fn removed_entry_warns_if_the_handler_only_adds() {
     let parameters = |parameters: Json| json!({"parameters": parameters});
-    let instances = |regions: Json| json!({"stackInstancesGroup": [{"deploymentTargets": {"accounts": ["1"]}, "regions": regions}]});
+    let subnets = |subnets: Json| json!({"vpcSubnets": subnets});
     for (token, smaller, larger) in [
         ("memorydb:ParameterGroup", parameters(json!({"a": "1"})), parameters(json!({"a": "2", "b": "2"}))),
-        ("cloudformation:StackSet", instances(json!(["us-east-1"])), instances(json!(["eu-west-1", "us-east-1"]))),
+        ("gamelift:GameServerGroup", subnets(json!(["subnet-1"])), subnets(json!(["subnet-2", "subnet-1"]))),
     ] {
         let (_, warning) = edit(token, &larger, smaller.clone(), &json!({})).await;
         assert!(warning.starts_with("removing items of ") && warning.contains(CAUSE), "{token}: {warning}");
