@@ -19,14 +19,15 @@ use super::{Field, decode};
 /// Converts a lifecycle failure, redacting the secrets found in the `request` fields.
 ///
 /// `request_inputs` is recorded if a partial failure has no inputs. A partial create asks the engine to refresh the
-/// resource before its next update, because the request may still complete or remove it. A partial update does not: the
-/// refresh would make that run revert changes that have nothing to do with the failure.
+/// resource before its next update, because the request may still complete or remove it. A partial update or a settled
+/// state does not: the refresh would make that run revert changes that have nothing to do with the failure.
 pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Field]) -> Status {
     let secrets = Secrets::of(&decoded(request));
     match failure {
         Failure::Refused { code, message } => Status::new(self::code(code), secrets.hide(message)),
         Failure::InitFailed { id, properties, inputs, message } => {
             let message = secrets.hide(message);
+            let is_settled = StoredState::is_current(&properties, &inputs);
             let inputs = if inputs.is_empty() {
                 request_inputs.clone().unwrap_or_default()
             } else {
@@ -37,7 +38,7 @@ pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Fiel
                 properties: Some(encode(&properties, EncodeOptions::KEEP)),
                 reasons: vec![message.clone()],
                 inputs: Some(inputs),
-                refresh_before_update: !StoredState::has_only_pending_update(&properties),
+                refresh_before_update: !is_settled && !StoredState::has_only_pending_update(&properties),
             };
             resource_init_failed(message, &detail)
         }
