@@ -15,18 +15,35 @@
 #   if-ignored:     the row applies only under `ignoreChanges`, where the program's value is a placeholder.
 #   assumed:        an imported resource is assumed to have the program's value, which is recorded but not sent.
 #   one-time:       the value starts an action or applies only at creation. It is `assumed`, and not sent after a failure.
+#   rejected:       AWS rejects the unchanged value, so it is not sent after a failure either.
 #   when, is:       the row applies only if the old and the new inputs have one of these values at this path.
 #   tags-only:      the row applies only to an update that sends nothing but tags, not even another write-only input.
 #                   It does not apply after a failure, or if the schema rejects what the read has at its paths, which
 #                   are top-level. The patch then has no operation in them.
+#   beside:         the same for an update that sends nothing but these top-level inputs, and tags if `tags-only` is set.
 #   effect:         what any other update does to the resource by sending them. The preview warns about it.
-# A row whose `when` or `tags-only` is unmet counts as absent, also under `ignoreChanges`.
+# A row whose `when`, `tags-only` or `beside` is unmet counts as absent, also under `ignoreChanges`.
 not-resent:
   - type: AWS::AmazonMQ::Broker
     paths: [Configuration, EngineVersion, Users]
     tags-only: true
     effect: reboots the broker
     source: https://github.com/go-to-k/cdkd/issues/6788
+    evidence: seen
+  - type: AWS::AmazonMQ::Broker
+    paths: [LdapServerMetadata]
+    tags-only: true
+    beside: [Configuration, EngineVersion, HostInstanceType, Logs, MaintenanceWindowStartTime, SecurityGroups]
+    effect: reboots the broker
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
+  # RabbitMQ takes its user only at creation, and rejects an update that has one.
+  - type: AWS::AmazonMQ::Broker
+    paths: [Users]
+    when: EngineType
+    is: [RABBITMQ]
+    one-time: true
+    source: https://github.com/go-to-k/cdkd/issues/9953
     evidence: seen
   # An import of the definition deletes the methods and responses that are declared beside it.
   - type: AWS::ApiGateway::RestApi
@@ -49,6 +66,12 @@ not-resent:
     tags-only: true
     source: https://github.com/go-to-k/cdkd/issues/6788
     evidence: seen
+  - type: AWS::Backup::BackupVault
+    paths: [LockConfiguration]
+    tags-only: true
+    effect: starts the lock's grace period again
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
   # Fargate rejects both. On EC2, a change of the instances needs them.
   - type: AWS::Batch::ComputeEnvironment
     paths: [ReplaceComputeEnvironment, UpdatePolicy]
@@ -56,6 +79,26 @@ not-resent:
     is: [FARGATE, FARGATE_SPOT]
     one-time: true
     source: https://github.com/go-to-k/cdkd/issues/6822
+    evidence: seen
+  # A resent value requests an update of the image, which BEST_FIT rejects. Only a change of the instances needs it.
+  - type: AWS::Batch::ComputeEnvironment
+    paths: [ComputeResources/UpdateToLatestImageVersion]
+    unless-changed:
+      - ComputeResources/AllocationStrategy
+      - ComputeResources/BidPercentage
+      - ComputeResources/Ec2Configuration
+      - ComputeResources/Ec2KeyPair
+      - ComputeResources/ImageId
+      - ComputeResources/InstanceRole
+      - ComputeResources/InstanceTypes
+      - ComputeResources/LaunchTemplate
+      - ComputeResources/PlacementGroup
+      - ComputeResources/SecurityGroupIds
+      - ComputeResources/Subnets
+      - ComputeResources/Tags
+      - ComputeResources/Type
+    rejected: true
+    source: https://github.com/go-to-k/cdkd/issues/8485
     evidence: seen
   - type: AWS::BedrockAgentCore::ApiKeyCredentialProvider
     paths: [ApiKey]
@@ -66,6 +109,12 @@ not-resent:
     paths: [Oauth2ProviderConfigInput]
     tags-only: true
     source: https://github.com/go-to-k/cdkd/issues/6788
+    evidence: seen
+  # The handler takes a list of regions for a request to add one.
+  - type: AWS::Cassandra::Keyspace
+    paths: [ReplicationSpecification]
+    rejected: true
+    source: https://github.com/go-to-k/cdkd/issues/8485
     evidence: seen
   # The handler would create every stack instance again.
   - type: AWS::CloudFormation::StackSet
@@ -82,15 +131,38 @@ not-resent:
     one-time: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-connect@41031384 aws-connect-user UpdateHandler.java
     evidence: handler
-  - type: AWS::DMS::Endpoint
-    paths: [Password]
+  - type: AWS::Connect::Workspace
+    paths: [Media]
     tags-only: true
-    source: https://github.com/go-to-k/cdkd/issues/6788
+    effect: imports the media again
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
+  - type: AWS::DMS::Endpoint
+    paths:
+      - DocDbSettings
+      - GcpMySQLSettings
+      - KafkaSettings
+      - MicrosoftSqlServerSettings
+      - MongoDbSettings
+      - OracleSettings
+      - Password
+      - RedisSettings
+      - RedshiftSettings
+      - S3Settings
+    tags-only: true
+    beside: [ExtraConnectionAttributes]
+    source: https://github.com/go-to-k/cdkd/issues/6788; https://github.com/go-to-k/cdkd/issues/8485
     evidence: seen
   - type: AWS::DataSync::LocationAzureBlob
     paths: [AzureBlobSasConfiguration]
     tags-only: true
     source: https://github.com/go-to-k/cdkd/issues/6788
+    evidence: seen
+  - type: AWS::DataSync::LocationFSxONTAP
+    paths: [Protocol]
+    tags-only: true
+    beside: [Subdirectory]
+    source: https://github.com/go-to-k/cdkd/issues/8485
     evidence: seen
   - type: AWS::DocDB::DBCluster
     paths: [MasterUserPassword]
@@ -108,6 +180,25 @@ not-resent:
     assumed: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-docdbelastic@6685bb8d aws-docdbelastic-cluster RequestTranslator.java
     evidence: handler
+  # Only a `SeedCapacity` is write-only. A table's tags are in its replicas.
+  - type: AWS::DynamoDB::GlobalTable
+    paths: [GlobalSecondaryIndexes, WriteProvisionedThroughputSettings]
+    beside: [Replicas, StreamSpecification]
+    effect: resets the scaling targets
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
+  - type: AWS::DynamoDB::GlobalTable
+    paths: [Replicas]
+    beside: [StreamSpecification]
+    effect: resets the scaling targets
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
+  - type: AWS::EC2::SecurityGroup
+    paths: [SecurityGroupIngress]
+    tags-only: true
+    effect: revokes a rule and adds it again
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
   - type: AWS::EC2::TransitGatewayVpcAttachment
     paths: [AddSubnetIds, RemoveSubnetIds]
     source: aws-cloudformation/aws-cloudformation-resource-providers-transitgateway@0f3447c9 aws-ec2-transitgatewayvpcattachment Update.java
@@ -122,11 +213,35 @@ not-resent:
     paths: [ForceNewDeployment]
     source: ECS API reference, UpdateService
     evidence: inferred
+  # The handler takes a replica's zone for a change of the replication, which cannot be modified.
+  - type: AWS::EFS::FileSystem
+    paths: [ReplicationConfiguration]
+    rejected: true
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
+  - type: AWS::ElastiCache::ReplicationGroup
+    paths: [NodeGroupConfiguration, NumNodeGroups]
+    assumed: true
+    rejected: true
+    source: https://github.com/go-to-k/cdkd/issues/8739
+    evidence: seen
+  - type: AWS::ElastiCache::User
+    paths: [Passwords]
+    tags-only: true
+    beside: [AccessString]
+    source: https://github.com/go-to-k/cdkd/issues/6788
+    evidence: seen
   - type: AWS::ElasticBeanstalk::Environment
     paths: [OptionSettings]
     tags-only: true
     effect: starts a deployment
     source: https://github.com/go-to-k/cdkd/issues/6788
+    evidence: seen
+  # The parent is conditionally create-only, so the user would otherwise be omitted from an edit of that too.
+  - type: AWS::Elasticsearch::Domain
+    paths: [AdvancedSecurityOptions/MasterUserOptions]
+    unless-changed: [AdvancedSecurityOptions]
+    source: https://github.com/go-to-k/cdkd/issues/8485
     evidence: seen
   - type: AWS::FSx::StorageVirtualMachine
     paths: [SvmAdminPassword]
@@ -161,12 +276,30 @@ not-resent:
     one-time: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-lightsail@1f83e5a8 aws-lightsail-database Database.java, Translator.java
     evidence: handler
+  - type: AWS::MediaLive::Input
+    paths: [Destinations]
+    tags-only: true
+    beside: [InputSecurityGroups, Name]
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
   # The handler sends both, passwords included, if either differs.
   - type: AWS::MemoryDB::User
     paths: [AccessString, AuthenticationMode]
     unless-changed: [AccessString, AuthenticationMode]
     source: aws-cloudformation/aws-cloudformation-resource-providers-memorydb@7fd50380 aws-memorydb-user UpdateHandler.java
     evidence: handler
+  # The mappings are the only other input that can change.
+  - type: AWS::OpenSearchServerless::Index
+    paths: [Settings]
+    rejected: true
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
+  - type: AWS::OpenSearchService::Domain
+    paths: [AdvancedSecurityOptions]
+    tags-only: true
+    effect: writes the master user again
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
   - type: AWS::Organizations::Account
     paths: [RoleName]
     one-time: true
@@ -174,13 +307,13 @@ not-resent:
     evidence: handler
   - type: AWS::RDS::DBCluster
     paths: [MasterUserPassword]
-    unless-changed: [ManageMasterUserPassword]
+    unless-changed: [ManageMasterUserPassword, MasterUserAuthenticationType]
     assumed: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbcluster Translator.java
     evidence: handler
   - type: AWS::RDS::DBInstance
     paths: [MasterUserPassword]
-    unless-changed: [ManageMasterUserPassword]
+    unless-changed: [ManageMasterUserPassword, MasterUserAuthenticationType]
     assumed: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance Translator.java
     evidence: handler
@@ -207,6 +340,13 @@ not-resent:
     one-time: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance ImmutabilityHelper.java
     evidence: handler
+  - type: AWS::RDS::DBInstance
+    paths: [MasterUserAuthenticationType]
+    unless-changed: [ManageMasterUserPassword, MasterUserPassword]
+    assumed: true
+    rejected: true
+    source: https://github.com/go-to-k/cdkd/issues/8749
+    evidence: seen
   - type: AWS::Redshift::Cluster
     paths: [MasterUserPassword]
     unless-changed: [ManageMasterPassword]
@@ -218,6 +358,11 @@ not-resent:
     unless-changed: [MasterPasswordSecretKmsKeyId]
     source: aws-cloudformation/aws-cloudformation-resource-providers-redshift@06507148 aws-redshift-cluster UpdateHandler.java, Translator.java
     evidence: handler
+  - type: AWS::RedshiftServerless::ExpressConfiguration
+    paths: [LoggingConfiguration]
+    beside: [ConfigParameters]
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
   - type: AWS::RedshiftServerless::Namespace
     paths: [AdminUserPassword]
     unless-changed: [AdminUsername, ManageAdminPassword]
@@ -241,12 +386,60 @@ not-resent:
     effect: replaces the list of domains
     source: https://github.com/go-to-k/cdkd/issues/6788
     evidence: seen
+  - type: AWS::S3::Bucket
+    paths: [LifecycleConfiguration, ReplicationConfiguration]
+    tags-only: true
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
+  # The handler rejects a table's unchanged encryption.
+  - type: AWS::S3::Bucket
+    paths: [MetadataConfiguration]
+    rejected: true
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
+  # The same during an edit of the configuration, unless that may create the table.
+  - type: AWS::S3::Bucket
+    paths: [MetadataConfiguration/JournalTableConfiguration/EncryptionConfiguration]
+    rejected: true
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: [MetadataConfiguration/InventoryTableConfiguration/EncryptionConfiguration]
+    unless-changed: [MetadataConfiguration/InventoryTableConfiguration]
+    rejected: true
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: [MetadataConfiguration/AnnotationTableConfiguration/EncryptionConfiguration]
+    unless-changed: [MetadataConfiguration/AnnotationTableConfiguration]
+    rejected: true
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: inferred
+  - type: AWS::SES::EmailIdentity
+    paths: [DkimSigningAttributes]
+    tags-only: true
+    effect: starts the setup of signing again
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
   # A new version of the document needs its attachments.
   - type: AWS::SSM::Document
     paths: [Attachments]
     unless-changed: [Content, DocumentFormat, TargetType, VersionName]
     source: aws-cloudformation/aws-cloudformation-resource-providers-ssm@5e900fdd aws-ssm-document UpdateHandler.java
     evidence: handler
+  # The source measured only components with `Specifications`.
+  - type: AWS::SageMaker::InferenceComponent
+    paths: [RuntimeConfig]
+    tags-only: true
+    beside: [Specifications]
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
+  - type: AWS::SageMaker::InferenceComponent
+    paths: [Specifications]
+    tags-only: true
+    beside: [RuntimeConfig]
+    source: https://github.com/go-to-k/cdkd/issues/8485
+    evidence: seen
   # The handler would generate a new password.
   - type: AWS::SecretsManager::Secret
     paths: [GenerateSecretString]
@@ -272,17 +465,13 @@ not-resent:
   - type: AWS::Synthetics::Canary
     paths: [Code]
     tags-only: true
+    beside: [RunConfig, StartCanaryAfterCreation]
     effect: deploys the code
     source: https://github.com/go-to-k/cdkd/issues/6788
     evidence: seen
 
 # Write-only values that every update sends, although they are conditionally create-only.
 resent:
-  # Only the parent is conditionally create-only, and nothing shows that the handler keeps the user.
-  - type: AWS::Elasticsearch::Domain
-    paths: [AdvancedSecurityOptions/MasterUserOptions]
-    source: conditionalCreateOnlyProperties in the resource schema
-    evidence: inferred
   # It selects the endpoint, and the handler does not compare it.
   - type: AWS::SNS::Subscription
     paths: [Region]
@@ -975,15 +1164,8 @@ unchangeable:
     evidence: inferred
   # A replacement would lose the cache's data.
   - type: AWS::ElastiCache::ReplicationGroup
-    paths: [NodeGroupConfiguration]
+    paths: [NodeGroupConfiguration, NumNodeGroups]
     advice: reshard the group in ElastiCache itself, and list the input in `ignoreChanges`
-    source: https://github.com/go-to-k/cdkd/issues/7100
-    evidence: seen
-  # Every update sends the count, so `ignoreChanges` would keep sending the old one. That AWS accepts an equal count
-  # is assumed.
-  - type: AWS::ElastiCache::ReplicationGroup
-    paths: [NumNodeGroups]
-    advice: reshard the group in ElastiCache itself first, then deploy the same number, without `ignoreChanges`
     source: https://github.com/go-to-k/cdkd/issues/7100
     evidence: seen
   - type: AWS::Logs::LogGroup
@@ -1029,13 +1211,8 @@ conditional:
     evidence: seen
   - type: AWS::Batch::JobQueue
     paths: [SchedulingPolicyArn]
-    only: [first, removal]
+    only: [first]
     source: Batch API reference, CreateJobQueue
-    evidence: inferred
-  - type: AWS::Batch::SchedulingPolicy
-    paths: [FairsharePolicy, QuotaSharePolicy]
-    only: [removal]
-    source: Batch API reference, CreateSchedulingPolicy
     evidence: inferred
   - type: AWS::BedrockAgentCore::Gateway
     paths: [AuthorizerType]
@@ -1190,13 +1367,22 @@ accepted:
 #               first.
 #   is:         the row applies only if `when` is one of these.
 #   on-change:  the row applies only to an update that changes `when`.
-#   if-changed: the row applies only to an update that changes one of these paths.
+#   if-changed: the row applies only to an update that adds, changes or removes one of these paths. It needs no `when`.
+#   only:       `removal`: one of those must be removed.
+#   except-tags: the row does not apply to an update that sends nothing but tags.
+#   even-if-set: the paths also go if the program sets them, unless the update changes them. The handler must keep them.
 #   entry:      instead of all those conditions: the paths are top-level lists or maps, and only the entries with these values
 #               go. A map's entry has a `Key` and a `Value`. Such entries are `not-imported` too.
 #   key:        the property by which the program lists such an entry, if it is not `Key`.
-#   value:      instead of `when`: the row applies only to exactly this JSON value.
+#   value:      the row applies only to exactly this JSON value.
 #   not-imported: the inputs of an import omit the paths too, so that the printed program can be updated.
 excluded:
+  # A read has the headers as a JSON list, which a write rejects.
+  - type: AWS::Amplify::App
+    paths: [CustomHeaders]
+    even-if-set: true
+    source: https://github.com/go-to-k/cdkd/issues/8168
+    evidence: seen
   # The source shows the refusal. The cure was seen only on the service's own API.
   - type: AWS::ApiGatewayV2::Stage
     paths: [DeploymentId]
@@ -1212,33 +1398,33 @@ excluded:
   - type: AWS::AppSync::FunctionConfiguration
     paths: [Code]
     when: CodeS3Location
-    source: the descriptions in the resource schema
-    evidence: inferred
+    source: https://github.com/go-to-k/cdkd/issues/8046
+    evidence: seen
   - type: AWS::AppSync::FunctionConfiguration
     paths: [RequestMappingTemplate]
     when: RequestMappingTemplateS3Location
-    source: the descriptions in the resource schema
-    evidence: inferred
+    source: https://github.com/go-to-k/cdkd/issues/8046
+    evidence: seen
   - type: AWS::AppSync::FunctionConfiguration
     paths: [ResponseMappingTemplate]
     when: ResponseMappingTemplateS3Location
-    source: the descriptions in the resource schema
-    evidence: inferred
+    source: https://github.com/go-to-k/cdkd/issues/8046
+    evidence: seen
   - type: AWS::AppSync::Resolver
     paths: [Code]
     when: CodeS3Location
-    source: the descriptions in the resource schema
-    evidence: inferred
+    source: https://github.com/go-to-k/cdkd/issues/8644
+    evidence: seen
   - type: AWS::AppSync::Resolver
     paths: [RequestMappingTemplate]
     when: RequestMappingTemplateS3Location
-    source: the descriptions in the resource schema
-    evidence: inferred
+    source: https://github.com/go-to-k/cdkd/issues/8644
+    evidence: seen
   - type: AWS::AppSync::Resolver
     paths: [ResponseMappingTemplate]
     when: ResponseMappingTemplateS3Location
-    source: the descriptions in the resource schema
-    evidence: inferred
+    source: https://github.com/go-to-k/cdkd/issues/8644
+    evidence: seen
   - type: AWS::Athena::WorkGroup
     paths: [WorkGroupConfiguration]
     when: WorkGroupConfigurationUpdates
@@ -1260,10 +1446,46 @@ excluded:
     on-change: true
     source: Auto Scaling API reference, UpdateAutoScalingGroup
     evidence: inferred
+  # A step policy's default, which a simple policy rejects.
+  - type: AWS::AutoScaling::ScalingPolicy
+    paths: [MetricAggregationType]
+    when: ScalingAdjustment
+    source: https://github.com/go-to-k/cdkd/issues/9105
+    evidence: seen
+  - type: AWS::AutoScaling::ScheduledAction
+    paths: [EndTime]
+    value: '"null"'
+    not-imported: true
+    source: https://github.com/go-to-k/cdkd/issues/7212
+    evidence: seen
+  # A read has the next run of the old schedule.
+  - type: AWS::AutoScaling::ScheduledAction
+    paths: [StartTime]
+    if-changed: [Recurrence, TimeZone]
+    source: https://github.com/go-to-k/cdkd/issues/7212
+    evidence: seen
+  # Fargate's defaults, which a definition for EC2 rejects.
+  - type: AWS::Batch::JobDefinition
+    paths: [ContainerProperties/FargatePlatformConfiguration, "EcsProperties/TaskProperties/*/PlatformVersion"]
+    if-changed: [PlatformCapabilities]
+    source: https://github.com/go-to-k/cdkd/issues/8165
+    evidence: seen
   - type: AWS::Bedrock::Flow
     paths: [Definition]
     when: [DefinitionS3Location, DefinitionString]
     source: https://github.com/go-to-k/cdkd/issues/6819
+    evidence: seen
+  # The default port depends on the protocol.
+  - type: AWS::BedrockAgentCore::Runtime
+    paths: [HooksConfiguration/Build/Warmup/Action/HttpPost/Port]
+    if-changed: [ProtocolConfiguration]
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cc-read-model-rows.ts
+    evidence: seen
+  # That of a provisioned table can be below the minimum of an on-demand one.
+  - type: AWS::Cassandra::Table
+    paths: [WarmThroughput]
+    if-changed: [BillingMode/Mode]
+    source: https://github.com/go-to-k/cdkd/issues/8078
     evidence: seen
   - type: AWS::CloudFormation::Stack
     paths: [TemplateBody]
@@ -1303,6 +1525,73 @@ excluded:
     on-change: true
     source: the descriptions in the resource schema
     evidence: inferred
+  # Every pool reads with these names, which the tier LITE rejects.
+  - type: AWS::Cognito::UserPool
+    paths: [AcrConfiguration]
+    value: >-
+      {"Level1": {"AcrValue": "urn:cognito:loa:1"}, "Level2": {"AcrValue": "urn:cognito:loa:2"},
+      "Level3": {"AcrValue": "urn:cognito:loa:3"}, "Level4": {"AcrValue": "urn:cognito:loa:4"}}
+    not-imported: true
+    source: https://github.com/go-to-k/cdkd/issues/8645
+    evidence: seen
+  # For a program that the Go provider's import has printed.
+  - type: AWS::Cognito::UserPool
+    paths: [AcrConfiguration]
+    when: UserPoolTier
+    is: [LITE]
+    value: >-
+      {"Level1": {"AcrValue": "urn:cognito:loa:1"}, "Level2": {"AcrValue": "urn:cognito:loa:2"},
+      "Level3": {"AcrValue": "urn:cognito:loa:3"}, "Level4": {"AcrValue": "urn:cognito:loa:4"}}
+    even-if-set: true
+    source: https://github.com/go-to-k/cdkd/issues/8645
+    evidence: seen
+  # A read has each message twice, and the template's copy wins.
+  - type: AWS::Cognito::UserPool
+    paths: [VerificationMessageTemplate/EmailMessage]
+    if-changed: [EmailVerificationMessage]
+    source: https://github.com/go-to-k/cdkd/issues/9692
+    evidence: seen
+  - type: AWS::Cognito::UserPool
+    paths: [VerificationMessageTemplate/EmailSubject]
+    if-changed: [EmailVerificationSubject]
+    source: https://github.com/go-to-k/cdkd/issues/9692
+    evidence: seen
+  - type: AWS::Cognito::UserPool
+    paths: [VerificationMessageTemplate/SmsMessage]
+    if-changed: [SmsVerificationMessage]
+    source: https://github.com/go-to-k/cdkd/issues/9692
+    evidence: seen
+  # A program that sets only a lifetime or only its unit means the default of the other.
+  - type: AWS::Cognito::UserPoolClient
+    paths: [TokenValidityUnits/AccessToken]
+    if-changed: [AccessTokenValidity]
+    source: https://github.com/go-to-k/cdkd/issues/9715
+    evidence: inferred
+  - type: AWS::Cognito::UserPoolClient
+    paths: [AccessTokenValidity]
+    if-changed: [TokenValidityUnits/AccessToken]
+    source: https://github.com/go-to-k/cdkd/issues/9715
+    evidence: inferred
+  - type: AWS::Cognito::UserPoolClient
+    paths: [TokenValidityUnits/IdToken]
+    if-changed: [IdTokenValidity]
+    source: https://github.com/go-to-k/cdkd/issues/9715
+    evidence: inferred
+  - type: AWS::Cognito::UserPoolClient
+    paths: [IdTokenValidity]
+    if-changed: [TokenValidityUnits/IdToken]
+    source: https://github.com/go-to-k/cdkd/issues/9715
+    evidence: inferred
+  - type: AWS::Cognito::UserPoolClient
+    paths: [TokenValidityUnits/RefreshToken]
+    if-changed: [RefreshTokenValidity]
+    source: https://github.com/go-to-k/cdkd/issues/9715
+    evidence: inferred
+  - type: AWS::Cognito::UserPoolClient
+    paths: [RefreshTokenValidity]
+    if-changed: [TokenValidityUnits/RefreshToken]
+    source: https://github.com/go-to-k/cdkd/issues/9715
+    evidence: inferred
   # The entry lacks its required mode until someone chooses one.
   - type: AWS::Connect::User
     paths: [VoiceEnhancementConfigs]
@@ -1310,11 +1599,88 @@ excluded:
     not-imported: true
     source: https://github.com/go-to-k/cdkd/issues/6820
     evidence: seen
+  # Copies of the phone settings for each channel, which the handler writes last.
+  - type: AWS::Connect::User
+    paths: [AfterContactWorkConfigs, AutoAcceptConfigs, PersistentConnectionConfigs, PhoneNumberConfigs]
+    if-changed: [PhoneConfig]
+    source: https://github.com/go-to-k/cdkd/issues/8876
+    evidence: seen
+  # A read repeats these engines' connection at the top level, and that copy wins.
+  - type: AWS::DMS::Endpoint
+    paths: [DatabaseName]
+    if-changed: [MicrosoftSqlServerSettings/DatabaseName, MongoDbSettings/DatabaseName]
+    source: https://github.com/go-to-k/cdkd/issues/9692
+    evidence: seen
+  - type: AWS::DMS::Endpoint
+    paths: [Port]
+    if-changed: [MicrosoftSqlServerSettings/Port, MongoDbSettings/Port]
+    source: https://github.com/go-to-k/cdkd/issues/9692
+    evidence: seen
+  - type: AWS::DMS::Endpoint
+    paths: [ServerName]
+    if-changed: [MicrosoftSqlServerSettings/ServerName, MongoDbSettings/ServerName]
+    source: https://github.com/go-to-k/cdkd/issues/9692
+    evidence: seen
+  - type: AWS::DMS::Endpoint
+    paths: [Username]
+    if-changed: [MicrosoftSqlServerSettings/Username, MongoDbSettings/Username]
+    source: https://github.com/go-to-k/cdkd/issues/9692
+    evidence: seen
+  - type: AWS::DocDB::DBCluster
+    paths: [MasterUserSecretKmsKeyId]
+    when: RotateMasterUserPassword
+    source: https://github.com/go-to-k/cdkd/issues/8759
+    evidence: seen
+  # The schema lacks this value.
+  - type: AWS::DynamoDB::GlobalTable
+    paths: ["Replicas/*/GlobalTableSettingsReplicationMode"]
+    value: '"ENABLED_WITH_OVERRIDES"'
+    not-imported: true
+    source: https://github.com/go-to-k/cdkd/issues/8334
+    evidence: seen
   - type: AWS::EC2::CapacityReservation
     paths: [EndDate]
     when: EndDateType
     is: [unlimited]
     source: go-to-k/cdk-real-drift@c00ed982 src/revert/plan.ts
+    evidence: seen
+  - type: AWS::EC2::NatGateway
+    paths: [SecondaryPrivateIpAddresses]
+    if-changed: [SecondaryAllocationIds]
+    only: [removal]
+    source: https://github.com/go-to-k/cdkd/issues/8660
+    evidence: seen
+  # A read has both a count and a list, and the one that stays keeps the old addresses.
+  - type: AWS::EC2::NetworkInterface
+    paths: [Ipv4Prefixes]
+    if-changed: [Ipv4PrefixCount]
+    source: https://github.com/go-to-k/cdkd/issues/9322
+    evidence: seen
+  - type: AWS::EC2::NetworkInterface
+    paths: [Ipv4PrefixCount]
+    if-changed: [Ipv4Prefixes]
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  - type: AWS::EC2::NetworkInterface
+    paths: [Ipv6Prefixes]
+    if-changed: [Ipv6PrefixCount]
+    source: https://github.com/go-to-k/cdkd/issues/9322
+    evidence: seen
+  - type: AWS::EC2::NetworkInterface
+    paths: [Ipv6PrefixCount]
+    if-changed: [Ipv6Prefixes]
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  - type: AWS::EC2::NetworkInterface
+    paths: [Ipv6AddressCount]
+    if-changed: [Ipv6Addresses]
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  - type: AWS::EC2::NetworkInterface
+    paths: [PrivateIpAddresses]
+    when: SecondaryPrivateIpAddressCount
+    if-changed: [SecondaryPrivateIpAddressCount]
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cc-read-model-rows.ts
     evidence: seen
   - type: AWS::EC2::Route
     paths: [NetworkInterfaceId]
@@ -1328,22 +1694,32 @@ excluded:
     on-change: true
     source: EC2 API reference, ReplaceRoute
     evidence: inferred
+  # A read has an endpoint as a gateway too.
+  - type: AWS::EC2::Route
+    paths: [GatewayId]
+    if-changed: [VpcEndpointId]
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cc-read-model-rows.ts
+    evidence: seen
+  # Beside a tag, the handler would take a removal for a modification of the volume, which then has nothing to modify.
   - type: AWS::EC2::Volume
     paths: [Iops, Throughput]
     when: VolumeType
     is: [gp2]
-    source: https://github.com/go-to-k/cdk-real-drift/issues/1717
+    except-tags: true
+    source: https://github.com/go-to-k/cdk-real-drift/issues/1717; https://github.com/go-to-k/cdkd/issues/8380
     evidence: seen
   - type: AWS::EC2::Volume
     paths: [Iops, Throughput]
     when: VolumeType
     is: [sc1, st1, standard]
+    except-tags: true
     source: EC2 API reference, ModifyVolume
     evidence: inferred
   - type: AWS::EC2::Volume
     paths: [Throughput]
     when: VolumeType
     is: [io1, io2]
+    except-tags: true
     source: EC2 API reference, ModifyVolume
     evidence: inferred
   # The baseline of a small gp2 volume is below the minimum of gp3.
@@ -1365,8 +1741,8 @@ excluded:
     paths: [ReleaseVersion]
     when: Version
     on-change: true
-    source: https://github.com/crossplane-contrib/provider-aws/issues/1601
-    evidence: inferred
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cc-read-model-rows.ts
+    evidence: seen
   # Other updates keep these values, because the handler would take their removal for a request to replace the nodes.
   - type: AWS::EKS::Nodegroup
     paths: [ReleaseVersion, Version]
@@ -1401,6 +1777,11 @@ excluded:
     is: [TCP]
     source: https://github.com/go-to-k/cdk-real-drift/issues/1717
     evidence: seen
+  - type: AWS::Events::EventBusPolicy
+    paths: [Statement]
+    when: [Action, Condition, Principal]
+    source: https://github.com/go-to-k/cdkd/issues/8046
+    evidence: seen
   - type: AWS::Glue::Job
     paths: [AllocatedCapacity, MaxCapacity]
     when: WorkerType
@@ -1411,6 +1792,17 @@ excluded:
     when: MaxCapacity
     source: Glue API reference, JobUpdate
     evidence: inferred
+  # A read has the capacity in several forms, and any of them undoes the removal of another.
+  - type: AWS::Glue::Job
+    paths: [AllocatedCapacity, MaxCapacity]
+    if-changed: [AllocatedCapacity, MaxCapacity, NumberOfWorkers, WorkerType]
+    source: https://github.com/go-to-k/cdkd/issues/8643
+    evidence: seen
+  - type: AWS::Glue::Job
+    paths: [NumberOfWorkers, WorkerType]
+    if-changed: [AllocatedCapacity, MaxCapacity]
+    source: https://github.com/go-to-k/cdkd/issues/8643
+    evidence: seen
   - type: AWS::GuardDuty::Detector
     paths: [DataSources]
     when: Features
@@ -1441,7 +1833,6 @@ excluded:
     is: [ON_DEMAND]
     source: go-to-k/cdk-real-drift@c00ed982 src/diff/classify.ts
     evidence: inferred
-  # The source shows the refusal of the checkpoint values. The other two groups are known to fail in a create.
   - type: AWS::KinesisAnalyticsV2::Application
     paths:
       - ApplicationConfiguration/FlinkApplicationConfiguration/CheckpointConfiguration/CheckpointInterval
@@ -1455,8 +1846,8 @@ excluded:
     when: ConfigurationType
     is: [DEFAULT]
     not-imported: true
-    source: https://github.com/go-to-k/cdkd/issues/6821
-    evidence: inferred
+    source: https://github.com/go-to-k/cdkd/issues/9304
+    evidence: seen
   # A plain S3 destination reads as an extended one, and an update may have only one destination.
   - type: AWS::KinesisFirehose::DeliveryStream
     paths: [ExtendedS3DestinationConfiguration]
@@ -1478,14 +1869,14 @@ excluded:
     is: [Text]
     source: cfn-lint rule E3696
     evidence: inferred
-  # The source shows the refusal for a log group, but not the cure. The API allows both settings only for a bucket.
+  # The source measured a log group. The API allows both settings only for a bucket.
   - type: AWS::Logs::Delivery
     paths: [S3EnableHiveCompatiblePath, S3SuffixPath]
     when: DeliveryDestinationType
     is: [CWL, FH, XRAY]
     not-imported: true
-    source: https://github.com/go-to-k/cdkd/issues/6588
-    evidence: inferred
+    source: https://github.com/go-to-k/cdkd/issues/8333
+    evidence: seen
   - type: AWS::OpenSearchService::Domain
     paths: [AdvancedOptions]
     entry: { Key: override_main_response_version, Value: "false" }
@@ -1497,6 +1888,13 @@ excluded:
     value: '{"S3VectorsEngine": {"Enabled": false}, "ServerlessVectorAcceleration": {"Enabled": false}}'
     not-imported: true
     source: https://github.com/go-to-k/cdkd/issues/6676
+    evidence: seen
+  # Only a member of a global cluster can have it.
+  - type: AWS::RDS::DBCluster
+    paths: [EnableGlobalWriteForwarding]
+    if-changed: [GlobalClusterIdentifier]
+    only: [removal]
+    source: https://github.com/go-to-k/cdkd/issues/8719
     evidence: seen
   # The baseline throughput marks a gp3 volume that is too small for provisioned IOPS. The handler sends the IOPS of
   # such a volume with every update; see pulumi/pulumi-aws-native#968.
@@ -1512,6 +1910,19 @@ excluded:
     is: ["true"]
     source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance Translator.java
     evidence: handler
+  # A read has these for a managed directory, but a write takes them for a self-managed one.
+  - type: AWS::RDS::DBInstance
+    paths: [DomainDnsIps, DomainFqdn]
+    when: Domain
+    not-imported: true
+    source: https://github.com/go-to-k/cdkd/issues/8730
+    evidence: seen
+  - type: AWS::RDS::DBInstance
+    paths: [DomainDnsIps, DomainFqdn]
+    if-changed: [Domain]
+    only: [removal]
+    source: https://github.com/go-to-k/cdkd/issues/8730
+    evidence: seen
   # ModifyClusterMaintenance takes a duration or an end time.
   - type: AWS::Redshift::Cluster
     paths: [DeferMaintenanceEndTime]
@@ -1646,6 +2057,12 @@ excluded:
     on-change: true
     source: go-to-k/cdkd@8ee42359 src/provisioning/providers/sqs-queue-provider.ts
     evidence: inferred
+  # A new version cannot have the name of the last one.
+  - type: AWS::SSM::Document
+    paths: [VersionName]
+    if-changed: [Content]
+    source: https://github.com/go-to-k/cdkd/issues/8876
+    evidence: seen
   - type: AWS::SecretsManager::RotationSchedule
     paths: [RotationRules/AutomaticallyAfterDays]
     when: ScheduleExpression
@@ -1662,10 +2079,46 @@ excluded:
     when: DeploymentPreference
     source: https://github.com/go-to-k/cdkd/issues/6818
     evidence: seen
+  # A read has both spellings of the encryption, which must agree.
+  - type: AWS::StorageGateway::NFSFileShare
+    paths: [KMSEncrypted]
+    when: EncryptionType
+    if-changed: [EncryptionType]
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cc-paired-spelling-writes.ts
+    evidence: seen
+  - type: AWS::StorageGateway::NFSFileShare
+    paths: [EncryptionType]
+    when: KMSEncrypted
+    if-changed: [KMSEncrypted]
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cc-paired-spelling-writes.ts
+    evidence: seen
+  - type: AWS::StorageGateway::SMBFileShare
+    paths: [KMSEncrypted]
+    when: EncryptionType
+    if-changed: [EncryptionType]
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cc-paired-spelling-writes.ts
+    evidence: seen
+  - type: AWS::StorageGateway::SMBFileShare
+    paths: [EncryptionType]
+    when: KMSEncrypted
+    if-changed: [KMSEncrypted]
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cc-paired-spelling-writes.ts
+    evidence: seen
+  - type: AWS::VpcLattice::ServiceNetworkVpcAssociation
+    paths: [DnsOptions/PrivateDnsSpecifiedDomains]
+    when: PrivateDnsPreference
+    is: [ALL_DOMAINS, VERIFIED_DOMAINS_ONLY]
+    not-imported: true
+    source: https://github.com/go-to-k/cdkd/issues/8055
+    evidence: seen
 
 # Empty values that a read returns and that the handler rejects, although the schema allows them.
 # An update removes them unless the program sets them.
 rejected-empty:
+  - type: AWS::CodePipeline::Pipeline
+    paths: ["Triggers/*/GitConfiguration/PullRequest", "Triggers/*/GitConfiguration/Push/*/Branches/Excludes"]
+    source: https://github.com/go-to-k/cdkd/issues/8078
+    evidence: seen
   - type: AWS::DataSync::Task
     paths: [Schedule]
     source: https://github.com/go-to-k/cdkd/issues/6676
@@ -1674,6 +2127,17 @@ rejected-empty:
     paths: ["Distributions/*/AmiDistributionConfiguration/TargetAccountIds"]
     source: go-to-k/cdk-real-drift@c00ed982 src/revert/plan.ts
     evidence: seen
+  - type: AWS::ImageBuilder::DistributionConfiguration
+    paths:
+      - Distributions/*/AmiDistributionConfiguration/AmiTags
+      - Distributions/*/FastLaunchConfigurations
+      - Distributions/*/LaunchTemplateConfigurations
+    source: https://github.com/go-to-k/cdkd/issues/8219
+    evidence: seen
+  - type: AWS::ImageBuilder::ImagePipeline
+    paths: [ImageTags]
+    source: https://github.com/go-to-k/cdkd/issues/8779
+    evidence: seen
   - type: AWS::ImageBuilder::InfrastructureConfiguration
     paths: [ResourceTags]
     source: https://github.com/go-to-k/cdkd/issues/6569
@@ -1681,6 +2145,10 @@ rejected-empty:
   - type: AWS::Lambda::EventSourceMapping
     paths: [DestinationConfig/OnFailure]
     source: go-to-k/cdk-real-drift@c00ed982 src/revert/plan.ts
+    evidence: seen
+  - type: AWS::S3::StorageLens
+    paths: [StorageLensConfiguration/Include/Regions]
+    source: https://github.com/go-to-k/cdkd/issues/8190
     evidence: seen
   - type: AWS::VpcLattice::Rule
     paths: [Match/HttpMatch/HeaderMatches]
@@ -1713,20 +2181,31 @@ rejected-defaults:
 # Values that AWS fills in and that the handler then needs, or whose removal opens access. They stay beside a change,
 # also in a second attempt.
 kept:
-  # The source shows that an update needs the endpoint's three settings if the read has them.
+  # The handler rejects the removal of an empty value.
+  - type: AWS::Cognito::UserPool
+    paths: [AliasAttributes, UsernameAttributes]
+    source: https://github.com/go-to-k/cdkd/issues/8145
+    evidence: seen
+  # An update needs each of these if the read has it, even an empty list.
   - type: AWS::EKS::Cluster
     paths:
       - ResourcesVpcConfig/ControlPlaneEgressMode
       - ResourcesVpcConfig/EndpointPrivateAccess
       - ResourcesVpcConfig/EndpointPublicAccess
       - ResourcesVpcConfig/PublicAccessCidrs
-    source: https://github.com/go-to-k/cdk-real-drift/pull/1519
-    evidence: inferred
+      - ResourcesVpcConfig/SecurityGroupIds
+    source: go-to-k/cdkd@ee196ac4 src/provisioning/cc-read-model-rows.ts
+    evidence: seen
   # IAM fills in a thumbprint at creation. The source shows that an update without one fails.
   - type: AWS::IAM::OIDCProvider
     paths: [ThumbprintList]
-    source: https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/2092
-    evidence: inferred
+    source: https://github.com/go-to-k/cdkd/issues/8040
+    evidence: seen
+  # The handler rejects the removal of an empty value.
+  - type: AWS::OpenSearchService::Application
+    paths: [AppConfigs, DataSources, IamIdentityCenterOptions]
+    source: https://github.com/go-to-k/cdkd/issues/8708
+    evidence: seen
   # S3 turns all four settings on at creation, and turns off each one that a request omits.
   - type: AWS::S3::AccessPoint
     paths: [PublicAccessBlockConfiguration]
@@ -1764,7 +2243,7 @@ ordered:
   - type: AWS::Batch::ComputeEnvironment
     paths: [ComputeResources/InstanceTypes]
     when: ComputeResources/AllocationStrategy
-    is: [BEST_FIT_PROGRESSIVE_ORDERED]
+    is: [BEST_FIT_PROGRESSIVE_ORDERED, SPOT_CAPACITY_OPTIMIZED_PRIORITIZED]
     source: Batch API reference, ComputeResource
     evidence: inferred
 

@@ -37,6 +37,15 @@ data-access:
     source: https://github.com/awslabs/generative-ai-cdk-constructs/pull/372
     evidence: inferred
 
+# Types whose create fails with a bare InternalFailure until the role of a new parent has come into effect. Such a create
+# is retried if it has a `Name`. Add a type only if AWS rejects a second resource of that name under the same parent.
+#   within: as in `one-at-a-time`.
+crashes-under-new-parent:
+  - type: AWS::BedrockAgentCore::GatewayTarget
+    within: GatewayIdentifier
+    source: https://github.com/go-to-k/cdkd/issues/9025
+    evidence: seen
+
 # Types whose resource stays broken after a failed create, although a read returns it with its inputs and no status.
 # The next update fails and advises a replacement. A type whose read has a failed status needs no row.
 irreparable:

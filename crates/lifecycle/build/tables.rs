@@ -56,6 +56,7 @@ fn writes(table: &Writes) -> TokenStream {
         types("OVERWRITING", &table.overwriting),
         pairs("ONE_AT_A_TIME", table.one_at_a_time.iter().map(|row| (&row.r#type, &row.within))),
         types("DATA_ACCESS", &table.data_access),
+        pairs("CRASHES_UNDER_NEW_PARENT", table.crashes_under_new_parent.iter().map(|row| (&row.r#type, &row.within))),
         types("IRREPARABLE", &table.irreparable),
         map("UNRELATED_STATUSES", &table.unrelated_statuses),
         map("ADJUSTED", &table.adjusted),

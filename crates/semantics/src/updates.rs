@@ -42,7 +42,9 @@ rows! {
         one_time: bool = default,
         when: Option<Path>,
         is: Vec<String> = default,
+        rejected: bool = default,
         tags_only: bool = default,
+        beside: Vec<Path> = default,
         effect: Option<String>,
     }
     Resent { paths: Vec<Path> }
@@ -75,6 +77,9 @@ rows! {
         is: Vec<String> = default,
         on_change: bool = default,
         if_changed: Vec<Path> = default,
+        only: Vec<Only> = default,
+        except_tags: bool = default,
+        even_if_set: bool = default,
         entry: BTreeMap<Member, String> = default,
         key: Option<Member>,
         items: Vec<String> = default,

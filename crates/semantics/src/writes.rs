@@ -9,8 +9,9 @@ records! {
     #[derive(Default)]
     Writes {
         overwriting: Vec<TypeRow>,
-        one_at_a_time: Vec<OneAtATime>,
+        one_at_a_time: Vec<Parent>,
         data_access: Vec<TypeRow>,
+        crashes_under_new_parent: Vec<Parent>,
         irreparable: Vec<TypeRow>,
         unrelated_statuses: BTreeMap<CfnType, Vec<Path>>,
         adjusted: BTreeMap<CfnType, Vec<Name>>,
@@ -30,7 +31,7 @@ records! {
 
 rows! {
     TypeRow {}
-    OneAtATime { within: Path }
+    Parent { within: Path }
     Echo { input: Path, output: Path }
     DeleteOnly { property: Path, assumed: Option<String>, advice: String, snapshot: bool = default }
     Unreadable { property: Path, assumed: Option<String>, advice: String }

@@ -229,10 +229,15 @@ class Update:
     def excludes(self, row: Json, siblings: Json, path: Steps, dropped: Any) -> bool:
         if "entry" in row:
             return False
-        if "value" in row:
-            return bool(json.loads(row["value"]) == dropped)
-        if not covers([f"/{changed}" for changed in row.get("if-changed", self.site[:1])], self.site):
+        if "value" in row and json.loads(row["value"]) != dropped:
             return False
+        if row.get("except-tags") and self.site[0] == "Tags":
+            return False
+        triggers = [tuple(changed.split("/")) for changed in row.get("if-changed", self.site[:1])]
+        if not any(starts_with(self.site, it) or starts_with(it, self.site) for it in triggers):
+            return False
+        if "when" not in row:
+            return True
         # The handler sees a resent value as a change, unless it was only masked.
         changes = [self.site, *(resent for resent, kind in self.unconfirmed.items() if kind != MASKED)]
         for when in [row["when"]] if isinstance(row["when"], str) else row["when"]:
@@ -288,13 +293,19 @@ class Update:
         """Whether a `not-resent` row covers the path, and this edit meets its conditions."""
         return any(
             not row.get("if-ignored")
-            and (not row.get("tags-only") or self.site[0] == "Tags")
+            and self.is_beside(row)
             and all(
                 "when" not in row or get(program, tuple(row["when"].split("/"))) in row["is"]
                 for program in (self.old, self.new)
             )
             for row in semantics.enclosing_rows(self.schema, "not-resent", path)
         )
+
+    def is_beside(self, row: Json) -> bool:
+        """Whether the edit is one of those to which the row is limited, if there are any."""
+        if row.get("tags-only") and str(self.site[0]).endswith("Tags"):
+            return True
+        return self.site[0] in row["beside"] if "beside" in row else not row.get("tags-only")
 
     def still_unconfirmed(self, result: Json) -> Iterator[Finding]:
         """Unconfirmed values that the handler does not get. Without a record of the last write, another value may be drift."""

@@ -54,6 +54,6 @@ def exemption(schema: Schema, path: Steps, kind: str) -> str | None:
         return "conditionally create-only"
     for section in ("actions", "not-resent", "unchangeable", "conditional", "formats"):
         rows = semantics.enclosing_rows(schema, section, path)
-        if any(not row.get("if-ignored") and not row.get("tags-only") for row in rows):
+        if any(not row.keys() & {"if-ignored", "tags-only", "beside"} for row in rows):
             return f"listed under {section}"
     return None

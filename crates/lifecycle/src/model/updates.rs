@@ -25,6 +25,16 @@ impl Row {
         self.key.unwrap_or("Key")
     }
 
+    /// Whether a `not-resent` row holds only for updates that send nothing but certain inputs.
+    pub(crate) fn is_limited(&self) -> bool {
+        self.tags_only || !self.beside.is_empty()
+    }
+
+    /// The CloudFormation names of those inputs.
+    pub(crate) fn companions(&self, resource: Resource) -> Vec<&'static str> {
+        self.beside.iter().copied().chain(tags_name(resource).filter(|_| self.tags_only)).collect()
+    }
+
     /// Whether this is the row's `value`, or the row names none.
     pub(crate) fn selects(&self, json: &Json) -> bool {
         self.value.is_none_or(|text| text.parse::<Json>().is_ok_and(|value| value == *json))
@@ -54,6 +64,11 @@ pub(crate) fn rows(table: &'static [Row], resource: Resource) -> impl Iterator<I
 pub(crate) fn targets(table: &'static [Row], resource: Resource) -> impl Iterator<Item = (&'static Row, Target)> {
     rows(table, resource)
         .flat_map(move |row| row.paths.iter().filter_map(move |path| Some((row, resolve(resource, path)?))))
+}
+
+/// The CloudFormation name of the top-level input that has the resource's tags.
+pub(crate) fn tags_name(resource: Resource) -> Option<&'static str> {
+    Some(resource.properties().get(resource.tags()?.property)?.cfn_name())
 }
 
 /// Whether a write-only input with this CloudFormation name only controls how a request runs.
@@ -178,8 +193,13 @@ mod tests {
             }
         }
 
-        for row in NOT_RESENT.iter().filter(|row| row.assumed || row.one_time || row.tags_only).chain(&FORMATS) {
-            assert!(row.paths.iter().chain(&row.of).all(|path| !path.contains('/')), "{} is nested", row.cfn_type);
+        for row in NOT_RESENT.iter().filter(|row| row.assumed || row.one_time || row.is_limited()).chain(&FORMATS) {
+            row.beside.iter().for_each(|path| _ = target(row, path));
+            assert!(
+                row.paths.iter().chain(row.beside).chain(&row.of).all(|path| !path.contains('/')),
+                "{} is nested",
+                row.cfn_type
+            );
         }
 
         for row in EXCLUDED.iter().filter(|row| !row.entry.is_empty()).chain(&NOT_IMPORTED) {
@@ -196,7 +216,9 @@ mod tests {
 
         for row in EXCLUDED.iter().filter(|row| row.entry.is_empty()) {
             row.if_changed.iter().for_each(|path| _ = target(row, path));
-            assert_ne!(row.when.is_some(), row.value.is_some_and(|it| it.parse::<Json>().is_ok()), "{}", row.cfn_type);
+            let has_condition = row.when.or(row.value).is_some() || !row.if_changed.is_empty();
+            assert!(has_condition || row.even_if_set, "{}", row.cfn_type);
+            assert!(row.value.is_none_or(|it| it.parse::<Json>().is_ok()), "{}", row.cfn_type);
             // An import has no change, and looks only at direct siblings.
             let needs_update =
                 row.on_change || !row.if_changed.is_empty() || row.when.is_some_and(|it| it.contains('/'));

@@ -87,6 +87,11 @@ pub fn one_at_a_time_within(cfn_type: &str) -> Option<&'static str> {
     ONE_AT_A_TIME.iter().find(|(name, _)| *name == cfn_type).map(|(_, parent)| *parent)
 }
 
+/// The CloudFormation name of the input that names a parent which makes the create handler crash while it is new.
+pub fn crashes_under_new_parent(cfn_type: &str) -> Option<&'static str> {
+    CRASHES_UNDER_NEW_PARENT.iter().find(|(name, _)| *name == cfn_type).map(|(_, parent)| *parent)
+}
+
 /// Whether the caller needs a grant in a data access policy, besides its permissions in IAM.
 pub fn has_data_access_policy(cfn_type: &str) -> bool {
     DATA_ACCESS.contains(&cfn_type)
@@ -148,7 +153,7 @@ mod tests {
         for name in [OVERWRITING, DATA_ACCESS, IRREPARABLE, &DELETES.map(|(name, _)| name)].concat() {
             assert!(generated::resource_by_cfn(name).is_some(), "{name}");
         }
-        for (name, parent) in ONE_AT_A_TIME {
+        for (name, parent) in ONE_AT_A_TIME.into_iter().chain(CRASHES_UNDER_NEW_PARENT) {
             assert!(
                 generated::resource_by_cfn(name).and_then(|it| it.properties().get_cfn(parent)).is_some(),
                 "{name}"

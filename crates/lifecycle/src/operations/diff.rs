@@ -174,23 +174,15 @@ fn ambiguous(names: &BTreeSet<String>, step: &str) -> Option<String> {
 
 /// Warnings about what an update may not apply. The last one that advises a replacement names its cost.
 fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
+    if !plan.replaces.is_empty() {
+        return Vec::new();
+    }
+
     let cfn_type = resource.cfn_type();
     let mut warnings = Vec::new();
     // See `Order::HoldsData` for why a change that AWS may accept gets no advice to force a replacement.
     let holds_data = order::holds_data(resource, sides);
     let step = |replace: &str| if holds_data { advice::data::second_resource(cfn_type) } else { replace.to_owned() };
-    if let Some(tags) = plan.tags.as_ref().filter(|tags| !plan.replaces.contains(*tags))
-        && resource.tags().is_some_and(|tags| !tags.updatable)
-    {
-        warnings.push(format!(
-            "changing {tags} may fail: the schema of {cfn_type} does not allow tag updates; if it fails, {}",
-            step("replace the resource with `pulumi up --replace`")
-        ));
-    }
-    if !plan.replaces.is_empty() {
-        return warnings;
-    }
-
     if !plan.conditional.is_empty() {
         let paths = plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
         warnings.push(format!(

@@ -13,10 +13,12 @@ use lifecycle::cloud::classify::ErrorClass;
 use lifecycle::cloud::message_patterns::{
     DELETION_PROTECTED, DENIALS, INVALID_MODEL, NOT_SEEN_YET, STILL_IN_USE, STILL_TAKEN, USED_BY_LISTENER, contains_any,
 };
+use lifecycle::model::writes;
 use tokio::time::Instant;
 
-use super::{PROPAGATION_WINDOW, Retry, SHORT_WINDOW};
+use super::{PROPAGATION_WINDOW, Retry, SHORT_WINDOW, is_handler_crash};
 use crate::cloud_control::api::Mutation;
+use crate::cloud_control::model;
 
 /// How long before a call a change counts as recent.
 const MAX_AGE: Duration = Duration::from_secs(120);
@@ -89,6 +91,17 @@ impl Neighbors {
     pub(crate) fn blames_a_new_resource(&self, failed: FailedRequest<'_>) -> bool {
         failed.stale_class().is_some_and(|class| class != ErrorClass::AlreadyExists)
             && failed.mentions(&self.changes().created, failed.message)
+    }
+
+    /// Whether a create has crashed as its type does while the role of a new parent spreads. Its name then keeps a
+    /// second request from duplicating the resource.
+    pub(crate) fn explains_crash(&self, failed: FailedRequest<'_>) -> bool {
+        let Mutation::Create { desired } = failed.mutation else { return false };
+        let Some(parent) = writes::crashes_under_new_parent(failed.operation.type_name) else { return false };
+        let desired = model::parse(desired).unwrap_or_default();
+        is_handler_crash(failed.code)
+            && desired["Name"].is_string()
+            && desired[parent].as_str().is_some_and(|parent| failed.mentions(&self.changes().created, parent))
     }
 
     fn changes(&self) -> MutexGuard<'_, Changes> {

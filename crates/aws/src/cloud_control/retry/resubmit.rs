@@ -45,6 +45,9 @@ impl<A: Api> Client<A> {
         // A handler can be denied a late call, so a grant of unknown age does not show that nothing was created.
         let mut by_role = self.role_verdict(failed);
         by_role.retry = by_role.retry.or_longer(by_grant);
+        if self.neighbors.explains_crash(failed) {
+            by_role = ByRole { retry: Retry::Within(PROPAGATION_WINDOW), is_unusable: true };
+        }
         let by_neighbor = self.neighbors.verdict(failed);
         let by_message = retry::passing_condition(code, message);
         let mut retry = match retry::verdict(mutation, code, message, false) {

@@ -162,9 +162,9 @@ impl Patch {
         self.operations.iter().filter_map(|operation| operation["path"].as_str()).any(|path| overlap(path, pointer))
     }
 
-    /// Whether every operation is in this top-level property.
-    pub(super) fn is_within(&self, cfn_name: &str) -> bool {
-        self.operations.iter().all(|operation| property_of(operation) == Some(cfn_name))
+    /// Whether every operation is in one of these top-level properties.
+    pub(super) fn is_within(&self, cfn_names: &[&str]) -> bool {
+        self.operations.iter().all(|operation| property_of(operation).is_some_and(|name| cfn_names.contains(&name)))
     }
 
     /// Drops the operations of a complete patch in these top-level properties.

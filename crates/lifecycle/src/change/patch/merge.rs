@@ -57,8 +57,10 @@ pub(super) struct Draft {
     pub(crate) blocking: Vec<Entries>,
     /// The pointers of the nested objects in which the program changes a property.
     pub(crate) changed: HashSet<String>,
-    /// The top-level properties that must stay as they were read, because the update sends only tags.
+    /// The top-level properties that must stay as they were read, because the update sends only tags or the like.
     pub(crate) omitted: Vec<&'static str>,
+    /// Whether a second attempt sends a write-only value that the first one has omitted for that reason.
+    pub(crate) repeats_action: bool,
 }
 
 impl<'a> Merge<'a> {

@@ -35,6 +35,8 @@ impl From<Presence> for Validity {
 #[derive(Debug)]
 pub(super) struct Evaluator {
     remaining: Cell<u32>,
+    /// Whether the keywords count that only the pinned source has added, such as `requiredXor`.
+    has_added_keywords: bool,
 }
 
 impl Evaluator {
@@ -43,7 +45,12 @@ impl Evaluator {
     const MAX_DEPTH: usize = 160;
 
     pub(super) fn new() -> Self {
-        Self { remaining: Cell::new(Self::MAX_STEPS) }
+        Self { remaining: Cell::new(Self::MAX_STEPS), has_added_keywords: true }
+    }
+
+    /// An evaluator of only the keywords that Cloud Control validates.
+    pub(super) fn of_cloud_control() -> Self {
+        Self { has_added_keywords: false, ..Self::new() }
     }
 
     /// Consumes one step and returns whether evaluation may continue.
@@ -72,7 +79,8 @@ impl Evaluator {
                     return validity;
                 }
 
-                validity = validity.min(groups(node, members, instance.secret, &mut Vec::new()));
+                let check = if self.has_added_keywords { groups } else { dependencies };
+                validity = validity.min(check(node, members, instance.secret, &mut Vec::new()));
                 for (name, _, member) in members.iter() {
                     validity = validity.min(match node.allows_member(name) {
                         Some(true) => Validity::Yes,
@@ -118,6 +126,9 @@ impl Evaluator {
             if !results.is_empty() {
                 validity = validity.min(combine(&results, keyword == "oneOf"));
             }
+        }
+        if !self.has_added_keywords {
+            return validity;
         }
         if let Some(not) = node.node("not") {
             validity = validity.min(match self.evaluate(instance, not, depth + 1) {
@@ -204,20 +215,7 @@ pub(super) fn groups<'v>(
         validity = validity.min(combined);
     }
 
-    for keyword in ["dependentRequired", "dependencies"] {
-        for (name, needed) in node.entries(keyword).filter(|(name, _)| members.is_given(name)) {
-            for needed in names(Some(needed)) {
-                validity = validity.min(match presence(needed) {
-                    Presence::Given => Validity::Yes,
-                    Presence::Maybe => Validity::Unknown,
-                    Presence::Absent => {
-                        found.push(Violation::Needs { name: sdk(name), needed: sdk(needed) });
-                        Validity::No
-                    }
-                });
-            }
-        }
-    }
+    validity = validity.min(dependencies(node, members, secret, found));
 
     for (name, excluded) in node.entries("dependentExcluded").filter(|(name, _)| members.is_given(name)) {
         for excluded in names(Some(excluded)).filter(|excluded| members.is_given(excluded)) {
@@ -226,6 +224,27 @@ pub(super) fn groups<'v>(
             let is_first = name < excluded || !excludes(node, excluded, name);
             if is_first {
                 found.push(Violation::Excludes { name: sdk(name), excluded: sdk(excluded) });
+            }
+        }
+    }
+    validity
+}
+
+/// Reports the missing properties that a given one needs.
+fn dependencies<'v>(node: Node<'v>, members: &Members<'_>, secret: bool, found: &mut Vec<Violation<'v>>) -> Validity {
+    let sdk = |name: &str| members.sdk_name(name).to_owned();
+    let mut validity = Validity::Yes;
+    for keyword in ["dependentRequired", "dependencies"] {
+        for (name, needed) in node.entries(keyword).filter(|(name, _)| members.is_given(name)) {
+            for needed in names(Some(needed)) {
+                validity = validity.min(match members.presence(needed, secret) {
+                    Presence::Given => Validity::Yes,
+                    Presence::Maybe => Validity::Unknown,
+                    Presence::Absent => {
+                        found.push(Violation::Needs { name: sdk(name), needed: sdk(needed) });
+                        Validity::No
+                    }
+                });
             }
         }
     }

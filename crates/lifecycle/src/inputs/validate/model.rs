@@ -78,10 +78,20 @@ impl<'s> Rules<'s> {
     }
 
     pub(crate) fn rejects(&self, json: &Json) -> bool {
+        self.violates(json, Evaluator::new)
+    }
+
+    /// [`Self::rejects`] without the added keywords.
+    pub(crate) fn fails_validation(&self, json: &Json) -> bool {
+        self.violates(json, Evaluator::of_cloud_control)
+    }
+
+    fn violates(&self, json: &Json, evaluator: fn() -> Evaluator) -> bool {
         let value = value::json::from_json(json);
         // The keywords beside a `$ref` count too.
         let own_keywords = |node: Node<'_>| keywords::check(node, &Instance::free_form(&value), &mut Vec::new());
-        self.0.iter().any(|node| evaluate(&value, *node) == Validity::No || own_keywords(*node) == Validity::No)
+        let evaluate = |node: Node<'_>| evaluator().evaluate(&Instance::free_form(&value), node, 0);
+        self.0.iter().any(|node| evaluate(*node) == Validity::No || own_keywords(*node) == Validity::No)
     }
 
     /// The properties of `object` that the program does not set and that the written ones exclude.

@@ -64,11 +64,23 @@ pub(in crate::operations) fn resent(resource: Resource, sides: &Sides<'_>, plan:
         return Vec::new();
     }
 
+    let is_always_omitted = |target: &Target| {
+        updates::targets(&NOT_RESENT, resource)
+            .any(|(row, other)| other.path == target.path && !row.is_limited() && row.applies_to(resource, &sides.news))
+    };
     let is_resent = |target: &Target| {
-        let input = sides.news.get(&target.path).filter(|_| !edited.contains(&target.path));
+        let input =
+            sides.news.get(&target.path).filter(|_| !edited.contains(&target.path) && !is_always_omitted(target));
         input.is_some_and(|input| target.place.is_write_only() || target.place.touches(input, Mark::WriteOnly))
     };
     let warning = |row: &Row| {
+        let companions = row.companions(resource);
+        let is_companion =
+            |name: &String| resource.properties().get(name).is_some_and(|it| companions.contains(&it.cfn_name()));
+        if edited.iter().all(is_companion) {
+            return None;
+        }
+
         let targets = row.paths.iter().filter_map(|path| updates::resolve(resource, path));
         let names = Vec::from_iter(targets.filter(is_resent).map(|target| target.path));
         let effect = row.effect.filter(|_| !names.is_empty())?;

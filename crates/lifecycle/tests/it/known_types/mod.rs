@@ -36,6 +36,7 @@ mod names;
 mod new_attributes;
 mod next_steps;
 mod ordered_lists;
+mod ordinary_edits;
 mod patch_size;
 mod plans;
 mod previews;

@@ -65,8 +65,14 @@ async fn another_alias_replaces_a_function_url_that_reads_without_it() {
 }
 
 #[tokio::test]
-async fn order_of_instance_types_counts_only_under_the_ordered_strategy() {
-    for (strategy, is_ordered) in [("BEST_FIT_PROGRESSIVE_ORDERED", true), ("BEST_FIT_PROGRESSIVE", false)] {
+async fn order_of_instance_types_counts_only_under_the_ordered_strategies() {
+    for (strategy, is_ordered) in [
+        ("BEST_FIT_PROGRESSIVE_ORDERED", true),
+        ("BEST_FIT_PROGRESSIVE", false),
+        ("SPOT_CAPACITY_OPTIMIZED_PRIORITIZED", true),
+        ("SPOT_CAPACITY_OPTIMIZED", false),
+        ("SPOT_PRICE_CAPACITY_OPTIMIZED", false),
+    ] {
         let program =
             |types: [&str; 2]| json!({"computeResources": {"allocationStrategy": strategy, "instanceTypes": types}});
         let mut environment = deployed("batch:ComputeEnvironment", &program(["m5", "c5"])).await;

@@ -79,9 +79,6 @@ impl Facts {
         // A path that is also create-only can be set at first.
         let read_only = resource.read_only.iter().filter(|it| is_outermost(it) && !resource.create_only.contains(it));
         read_only.for_each(|path| self.add(resource, path, Note::ReadOnly));
-        if let Some(tags) = resource.tags.as_ref().filter(|tags| !tags.updatable) {
-            self.add(resource, &tags.property, Note::Conditional);
-        }
     }
 
     fn add_tables(&mut self, resource: &Resource, tables: &Tables, kind: PackageKind) {

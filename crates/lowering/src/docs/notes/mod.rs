@@ -7,7 +7,7 @@
 //! |---|---|
 //! | Read-only | Nested read-only paths, which the SDKs offer because inputs and outputs share their types |
 //! | Changes force replacement | Create-only paths, parts of the identifier, nested names in `names.yaml`, and every input of a type without an update handler |
-//! | Changes may need a replacement, or AWS rejects them | Conditionally create-only paths and tags that are not updatable, corrected by `updates.yaml` |
+//! | Changes may need a replacement, or AWS rejects them | Conditionally create-only paths, corrected by `updates.yaml` |
 //! | Write-only, and advice on a removal | Write-only paths, `updates.yaml` |
 //! | No effect, unreadable, or adjusted by AWS | `writes.yaml` |
 //! | A handler's fault, and what to do about it | `pitfalls` in `writes.yaml` |

@@ -153,3 +153,45 @@ async fn rate_limit_of_another_service_is_retried_for_a_limited_time() {
     }
     assert_eq!(gives_up_after(RUNTIME, &json!({}), "ServiceLimitExceeded#maxAgents limit exceeded").await, 0.0);
 }
+
+const TARGET: &str = "AWS::BedrockAgentCore::GatewayTarget";
+const CRASH: &str = "InternalFailure+5#Resource Handler Internal Failure";
+
+/// A client that has just created the gateway `tools-0a1b2c`, and then gets these responses.
+async fn after_gateway(script: &str) -> Harness {
+    let harness = Harness::new(&format!("create SUCCESS@tools-0a1b2c\nget {{}}\n{script}"), 25);
+    let gateway = Operation { type_name: "AWS::BedrockAgentCore::Gateway", ..operation(HOUR) };
+    harness.client.create(&gateway, &json!({}), &Outline::default()).await.0.unwrap();
+    harness
+}
+
+#[tokio::test(start_paused = true)]
+async fn crashed_target_waits_for_the_role_of_its_new_gateway() {
+    let harness =
+        after_gateway(&format!("{}create SUCCESS@tools-0a1b2c|T1\nget {{}}", failed("create", CRASH).repeat(6))).await;
+    let (target, desired) = (
+        Operation { type_name: TARGET, ..operation(HOUR) },
+        json!({"GatewayIdentifier": "tools-0a1b2c", "Name": "search"}),
+    );
+    harness.client.create(&target, &desired, &Outline::default()).await.0.unwrap();
+    harness.calls();
+}
+
+#[tokio::test(start_paused = true)]
+async fn crash_is_retried_only_for_a_named_target_of_a_new_gateway() {
+    let desired = |gateway: &str| json!({"GatewayIdentifier": gateway, "Name": "search"});
+    for (type_name, desired, age, seconds) in [
+        (TARGET, desired("tools-0a1b2c"), 0, 90.0),
+        (TARGET, desired("tools-0a1b2c"), 600, 0.0),
+        (TARGET, desired("other-3d4e5f"), 0, 0.0),
+        (TARGET, json!({"GatewayIdentifier": "tools-0a1b2c"}), 0, 0.0),
+        (RUNTIME, desired("tools-0a1b2c"), 0, 0.0),
+    ] {
+        let harness = after_gateway(&failed("create", CRASH).repeat(19)).await;
+        tokio::time::advance(std::time::Duration::from_secs(age)).await;
+        let started = harness.seconds();
+        let operation = Operation { type_name, ..operation(HOUR) };
+        harness.client.create(&operation, &desired, &Outline::default()).await.0.unwrap_err();
+        assert_eq!((harness.seconds() - started).round(), seconds, "{type_name} {desired} {age}");
+    }
+}

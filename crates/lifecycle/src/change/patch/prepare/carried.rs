@@ -15,6 +15,7 @@ use crate::change::patch::document::Patch;
 use crate::change::patch::prune::repair;
 use crate::change::patch::verify::{self, PatchError};
 use crate::inputs::validate::Schema;
+use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, SharedList};
 use crate::state::shared_lists::Ownership;
@@ -114,7 +115,8 @@ impl<'a> Carried<'a> {
         let model = nested(&foreign.pointer, foreign.entries.clone().into());
         let mut patch = Patch::default();
         let update = Update { old: None, new: &Map::new(), model: &model };
-        repair::remove_invalid_values(&mut patch, self.resource_type, update, schema).ok()?;
+        repair::remove_invalid_values(&mut patch, self.resource_type, update, schema, &IgnoreChanges::default())
+            .ok()?;
         Some(entries(&verify::applied(&model, patch.operations()).ok()?, &foreign.pointer).to_vec())
     }
 }

@@ -5,6 +5,7 @@
 pub(super) mod carried;
 pub(super) mod ignored;
 mod swapped;
+mod units;
 pub(super) mod untouched;
 mod visible;
 

@@ -6,6 +6,7 @@
 //! |---|---|---|
 //! | of substitutions | `definitionSubstitutions` | the template |
 //! | of a value that reads in another format | the `content` of a YAML document | the format |
+//! | of a number or its unit | `ttlDuration.value` | the other one, if AWS has another value there |
 //! | removal of a write-only value | `rotationPeriodInDays` | the value that resets it, if one is known |
 //! | removal of a part of one | `code.s3ObjectVersion` | the other parts |
 //! | any other such removal | a connection's `invocationHttpParameters` | unchanged values, so that the handler runs |
@@ -15,11 +16,12 @@ use std::borrow::Cow;
 use metadata::view::Resource;
 use value::{Map, Segment};
 
+use super::units;
 use crate::change::patch::Update;
 use crate::change::patch::resend::omit::changes;
 use crate::change::removals::{self, Remedy};
 use crate::model::ignore_changes::IgnoreChanges;
-use crate::model::place::unsecret_mut;
+use crate::model::place::{Object, unsecret_mut};
 use crate::model::substitutions;
 use crate::model::updates::{self, FORMATS};
 
@@ -48,6 +50,15 @@ impl<'a> Inputs<'a> {
                 old.to_mut().remove(&format.path);
             } else if is_sent(&content.path) && (changes(&format, update) || related.any(|it| changes(&it, update))) {
                 old.to_mut().retain(|name, _| *name != format.path && *name != content.path);
+            }
+        }
+
+        for partner in units::partners(Object::of(resource), applied, update.new, update.model) {
+            if let Some((Segment::Key(name), parents)) = partner.segments().split_last()
+                && !ignore_changes.overlaps(&partner)
+                && let Some(parent) = object_at(old.to_mut(), parents)
+            {
+                parent.remove(name);
             }
         }
 

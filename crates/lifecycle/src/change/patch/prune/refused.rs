@@ -8,7 +8,7 @@
 //! | was filled in, and its name starts with that of a feature that the update turns off | AWS refuses the update for any reason |
 //! | is directly beside a changed property of a nested object, where the Go provider always drops it | the refusal names it |
 //! | violates the schema | the refusal names it |
-//! | is an empty list or map | the refusal names an object around it |
+//! | is an empty list, map or string | AWS refuses the update for any reason |
 //! | is exactly a default under `rejected-defaults` in `updates.yaml`, such as an endpoint's full-access policy | the refusal has the row's word |
 //! | has a key that the refusal calls extraneous | always |
 //!
@@ -18,7 +18,12 @@
 //!
 //! A refusal may well name a setting such as `DeletionProtection`, and the refusal of a public ACL names the bucket's
 //! public access block. So only the last row applies to a value whose name is `protective` in `updates.yaml`, unless
-//! the update turns its feature off. A list that has items stays too, because they may be other resources.
+//! it is an empty string or the update turns its feature off. A list that has items stays too, because they may be other resources.
+//!
+//! Reads return empty values for "not set", and many handlers refuse them without naming them. An empty object stays,
+//! because it can be a setting, as `Block: {}` is. Unless the refusal names an object around it, an empty value also
+//! stays if it is conditionally create-only, if its object would become empty, or if a second attempt would repeat an
+//! action.
 //!
 //! A value such as `NoEncryptionConfig` only states the absence of a protection, and is listed as `not-protective`.
 //! That is never inferred from `false`, because `PubliclyAccessible: false` protects.
@@ -27,7 +32,7 @@ use std::collections::HashSet;
 
 use metadata::view::{Property, Type};
 use serde_json::Value as Json;
-use value::{Map, PropertyPath, Value};
+use value::{PropertyPath, Value};
 
 use super::siblings::is_removable;
 use crate::change::patch::Names;
@@ -36,6 +41,7 @@ use crate::change::patch::merge::{Draft, Merge};
 use crate::compare::pairing::{By, Pairs};
 use crate::inputs::validate::model::Rules;
 use crate::model::convert::{self, ConvertError};
+use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, items, member};
 use crate::model::updates::{self, NOT_PROTECTIVE, REJECTED_DEFAULTS, Row};
 use crate::state::origins::Origins;
@@ -122,6 +128,8 @@ struct Search<'a> {
     rejected_defaults: Vec<&'static Row>,
     /// The pointers of the nested objects in which the program changes a property.
     changed: &'a HashSet<String>,
+    /// Whether a second attempt does harm, so that a guess is no reason for one.
+    repeats_action: bool,
 }
 
 /// Adds the removals to a patch that is otherwise complete.
@@ -153,8 +161,9 @@ pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), Convert
     let message = refusal.message.to_lowercase();
     let is_mentioned = |row: &&Row| row.mentions.is_some_and(|word| message.contains(word));
     let rejected_defaults = updates::rows(&REJECTED_DEFAULTS, resource).filter(is_mentioned).collect();
-    let Draft { patch, changed, .. } = draft;
-    Search { patch, refusal, kept, not_protective, rejected_defaults, changed }.members(object, &site);
+    let Draft { patch, changed, repeats_action, .. } = draft;
+    Search { patch, refusal, kept, not_protective, rejected_defaults, changed, repeats_action: *repeats_action }
+        .members(object, &site);
     Ok(())
 }
 
@@ -165,9 +174,15 @@ impl Search<'_> {
         let switches = switches_turned_off(object, site);
 
         for (cfn_name, json) in site.json.as_object().into_iter().flatten() {
+            let may_guess = !self.repeats_action && (site.pointer.is_empty() || members.len() > 1);
             let Some(property) = object.properties.get_cfn(cfn_name) else {
-                if self.refusal.calls_extraneous("", cfn_name) {
-                    self.discard(&child(&site.pointer, cfn_name), &site.path.join(cfn::naming::to_sdk(cfn_name)));
+                // A read can have properties that are newer than the schema.
+                let path = site.path.join(cfn::naming::to_sdk(cfn_name));
+                let is_empty = json.as_array().is_some_and(Vec::is_empty) || json.as_str() == Some("");
+                let is_suspect = is_empty && may_guess && !site.protects && !self.is_kept(&path);
+                if is_suspect || self.refusal.calls_extraneous("", cfn_name) {
+                    members.remove(cfn_name);
+                    self.discard(&child(&site.pointer, cfn_name), &path);
                 }
                 continue;
             };
@@ -191,9 +206,12 @@ impl Search<'_> {
             let is_optional = below.old.or(below.new).is_none()
                 && !property.required()
                 && is_removable(place, below.patched, json)
-                && !self.kept.iter().any(|kept| kept.contains(&below.path) || below.path.contains(kept));
+                && !self.is_kept(&below.path);
+            let may_guess = may_guess && !place.marks.covered(Mark::Conditional);
+            let is_suspect = is_unset(property, &below) && (may_guess || below.is_in_named_object);
             if is_optional
-                && self.is_pointed_to(property, site, &below, Feature { is_switched_off, is_feature_off })
+                && (is_suspect
+                    || self.is_pointed_to(property, site, &below, Feature { is_switched_off, is_feature_off }))
                 && !site.rules.needs(cfn_name, &members)
             {
                 members.remove(cfn_name);
@@ -204,7 +222,7 @@ impl Search<'_> {
         }
     }
 
-    /// Applies the module's table to a property that no program wrote.
+    /// Applies the module's table, except for its row about empty values, to a property that no program wrote.
     fn is_pointed_to(&self, property: Property, parent: &Site<'_>, site: &Site<'_>, feature: Feature) -> bool {
         let Feature { is_switched_off, is_feature_off } = feature;
         if self.refusal.calls_extraneous(&format!("#{}: ", parent.pointer), property.cfn_name()) {
@@ -229,8 +247,6 @@ impl Search<'_> {
         // Messages have words such as "name" and "type" for any reason, so those need their object too.
         let is_specific = site.name.contains(char::is_uppercase) || site.is_in_named_object || parent.old != parent.new;
         let is_named = (is_specific || parent.pointer.is_empty()) && (self.refusal.names)(site.name);
-        let is_empty = site.json.as_array().is_some()
-            || (matches!(property.ty(), Type::Map(_)) && *site.patched == Map::new().into());
 
         if *site.origins == Origins::Filled && (is_named || is_switched_off || self.refusal.quotes(site.json)) {
             return true;
@@ -238,10 +254,7 @@ impl Search<'_> {
         if is_named && self.changed.contains(&parent.pointer) {
             return true;
         }
-        if is_named && !site.json.is_object() && site.rules.rejects(site.json) {
-            return true;
-        }
-        is_empty && site.is_in_named_object
+        is_named && !site.json.is_object() && site.rules.rejects(site.json)
     }
 
     fn value(&mut self, place: Place, site: &Site<'_>) {
@@ -286,6 +299,10 @@ impl Search<'_> {
         }
     }
 
+    fn is_kept(&self, path: &PropertyPath) -> bool {
+        self.kept.iter().any(|kept| kept.contains(path) || path.contains(kept))
+    }
+
     fn discard(&mut self, pointer: &str, path: &PropertyPath) {
         self.patch.discard(pointer);
         self.patch.refused.push(path.to_string());
@@ -309,6 +326,16 @@ impl<'a> Site<'a> {
             path: self.path.join(name),
             ..self.clone()
         })
+    }
+}
+
+/// Whether a value is empty and protects nothing. An empty list can protect, by allowing nothing.
+fn is_unset(property: Property, site: &Site<'_>) -> bool {
+    match site.json {
+        Json::String(text) => text.is_empty(),
+        Json::Array(items) => items.is_empty() && !site.protects,
+        Json::Object(entries) => entries.is_empty() && matches!(property.ty(), Type::Map(_)) && !site.protects,
+        Json::Null | Json::Bool(_) | Json::Number(_) => false,
     }
 }
 

@@ -8,6 +8,7 @@
 //! | of a `oneOf` or `anyOf` alternative that the program did not select | `RoleArn` beside `localRoleName` | the schema | in every update |
 //! | excluded by `requiredXor`, `dependentExcluded` or `not` | `SubnetMappings` beside `subnets` | the schema | if the excluding input changes, or if it is empty |
 //! | rejected by the handler alone | `Iops` beside `VolumeType: gp2` | `excluded` in `updates.yaml` | as that row specifies |
+//! | a copy that the handler prefers to an edit | `Ipv4Prefixes` beside a new `ipv4PrefixCount` | the same | with that edit |
 //!
 //! The third kind is not removed in every update, because cfn-lint added those keywords, and AWS returns models that
 //! violate them.
@@ -34,15 +35,22 @@ use crate::compare::pairing::{By, Pairs};
 use crate::inputs::validate::Schema;
 use crate::inputs::validate::model::{Rules, Written, is_empty};
 use crate::model::convert::{self, ConvertError};
+use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{Object, Place, Shape, lookup, present};
 use crate::model::resource_type::ResourceType;
-use crate::model::updates::{self, EXCLUDED, REJECTED_EMPTY, Row};
+use crate::model::updates::{self, EXCLUDED, Only, REJECTED_EMPTY, Row};
 use crate::state::masks;
 
 /// Adds the removals to a patch that is otherwise complete.
 pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
-    remove_invalid_values(&mut draft.patch, merge.resource_type, merge.update(&merge.read), merge.options.schema)
+    remove_invalid_values(
+        &mut draft.patch,
+        merge.resource_type,
+        merge.update(&merge.read),
+        merge.options.schema,
+        merge.options.ignore_changes,
+    )
 }
 
 /// [`remove`] without a merge, for the foreign entries of a shared list.
@@ -51,18 +59,19 @@ pub(crate) fn remove_invalid_values(
     resource_type: ResourceType,
     update: Update<'_>,
     schema: Option<&Schema>,
+    ignore_changes: &IgnoreChanges,
 ) -> Result<(), ConvertError> {
     let Some(mut model) = patch.applied_to(update.model) else { return Ok(()) };
     let patched = convert::from_cfn(&model, resource_type.properties())?;
 
     let resource = resource_type.resource;
-    let exclusions = exclusions(resource, update);
+    let exclusions = exclusions(resource, update, patch);
 
     let rules = Rules::of(schema).expanded(&model);
     let site = Site { rules, live: Some(update.model), pointer: String::new(), pattern: String::new() };
     if let Json::Object(members) = &mut model {
         let values = Values { given: Some(update.new), patched: &patched };
-        Repair { patch, resource, model: update.model, exclusions }.members(
+        Repair { patch, resource, model: update.model, exclusions, ignore_changes }.members(
             Object::of(resource_type),
             &site,
             members,
@@ -114,6 +123,7 @@ struct Repair<'a> {
     model: &'a Json,
     /// The `excluded` rows that may apply to this update.
     exclusions: Vec<&'static Row>,
+    ignore_changes: &'a IgnoreChanges,
 }
 
 impl Repair<'_> {
@@ -156,6 +166,13 @@ impl Repair<'_> {
 
     fn has_excluded_row_below(&self, site: &Site<'_>) -> bool {
         self.exclusions.iter().flat_map(|row| row.paths).any(|path| path.starts_with(&site.pattern))
+    }
+
+    /// Whether something else manages a value that only an edit of another one would remove.
+    fn is_ignored_copy(&self, row: &Row, path: &str) -> bool {
+        row.when.is_none()
+            && !row.if_changed.is_empty()
+            && updates::resolve(self.resource, path).is_some_and(|it| self.ignore_changes.overlaps_property(&it.path))
     }
 
     fn has_rejected_empty_row(&self, site: &Site<'_>) -> bool {
@@ -230,8 +247,12 @@ impl Repair<'_> {
                 continue;
             }
             // A row's paths start at the root. Only those of this object's properties leave a property name.
-            for cfn_name in row.paths.iter().filter_map(|path| path.strip_prefix(&site.pattern)) {
-                if members.get(cfn_name).is_some_and(|json| row.selects(json)) {
+            let paths = Vec::from_iter(row.paths.iter().filter(|path| !self.is_ignored_copy(row, path)));
+            for cfn_name in paths.into_iter().filter_map(|path| path.strip_prefix(&site.pattern)) {
+                let Some(json) = members.get(cfn_name).filter(|json| row.selects(json)) else { continue };
+                if row.even_if_set && site.live.and_then(|live| live.get(cfn_name)) == Some(json) {
+                    self.remove(site, members, cfn_name);
+                } else {
                     self.remove_unwritten(object, site, members, cfn_name, &written);
                 }
             }
@@ -329,11 +350,17 @@ impl Trigger {
 }
 
 /// The type's `excluded` rows, without those that need a change which this update does not make.
-fn exclusions(resource: Resource, update: Update<'_>) -> Vec<&'static Row> {
-    let is_changed = |path: &&str| updates::resolve(resource, path).is_some_and(|it| omit::changes(&it, update));
+fn exclusions(resource: Resource, update: Update<'_>, patch: &Patch) -> Vec<&'static Row> {
+    let has_change = |row: &Row| {
+        let mut targets = row.if_changed.iter().filter_map(|path| updates::resolve(resource, path));
+        let needs_removal = row.only.contains(&Only::Removal);
+        targets.any(|it| omit::changes(&it, update) && (!needs_removal || lookup(update.new, &it.path).is_none()))
+    };
+    let has_only_tags = patch.is_within(updates::tags_name(resource).as_slice());
     // Rows about single entries are left to `excluded_entries`.
-    let rows = updates::rows(&EXCLUDED, resource).filter(|row| row.entry.is_empty());
-    rows.filter(|row| row.if_changed.is_empty() || row.if_changed.iter().any(is_changed)).collect()
+    let rows =
+        updates::rows(&EXCLUDED, resource).filter(|row| row.entry.is_empty() && !(row.except_tags && has_only_tags));
+    rows.filter(|row| row.if_changed.is_empty() || has_change(row)).collect()
 }
 
 /// Whether an object triggers an `excluded` row, as `VolumeType: gp2` does for the row of `Iops`.

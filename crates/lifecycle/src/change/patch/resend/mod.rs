@@ -18,6 +18,7 @@ use super::merge::{Draft, Merge};
 use crate::model::convert::ConvertError;
 use crate::model::marks::{Cursor, Mark};
 use crate::model::place::Object;
+use crate::model::updates::{self, Row};
 
 /// Does nothing unless there is a reason to write: a change, a removed write-only value, or an earlier failure.
 pub(super) fn add(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
@@ -26,7 +27,13 @@ pub(super) fn add(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertErr
         return Ok(());
     }
 
-    draft.omitted = omitted_beside_tags(merge, &draft.patch)?;
+    let omitted = omitted_paths(merge, &draft.patch)?;
+    if merge.options.refusal.is_none() {
+        draft.omitted = omitted;
+    } else {
+        // A second attempt removes values, beside which the handler may need these.
+        draft.repeats_action = omitted.iter().any(|path| has_write_only_input(merge, path));
+    }
     add_except(merge, &mut draft.patch, &draft.omitted)?;
     if draft.patch.is_empty() && merge.has_removal {
         restate_one(merge.object(), merge.unmasked.model, &mut draft.patch);
@@ -41,19 +48,31 @@ fn add_except(merge: &Merge<'_>, patch: &mut Patch, omitted: &[&'static str]) ->
     unconfirmed::add(merge, patch, &verdicts)
 }
 
-/// The paths of the `tags-only` rows, if the program's `changes` and all other resent values are tags.
-fn omitted_beside_tags(merge: &Merge<'_>, changes: &Patch) -> Result<Vec<&'static str>, ConvertError> {
+/// The paths of the `tags-only` and `beside` rows that allow the program's `changes` and all other resent values.
+fn omitted_paths(merge: &Merge<'_>, changes: &Patch) -> Result<Vec<&'static str>, ConvertError> {
     let resource = merge.resource();
-    let tags = resource.tags().and_then(|tags| resource.properties().get(tags.property));
-    let has_only_tags = |patch: &Patch| tags.is_some_and(|tags| patch.is_within(tags.cfn_name()));
-    let paths = omit::beside_tags(resource, merge.update(&merge.unmasked), merge.options);
-    if paths.is_empty() || merge.has_removal || !has_only_tags(changes) {
-        return Ok(Vec::new());
-    }
+    let allows = |row: &Row, patch: &Patch| patch.is_within(&row.companions(resource));
+    let mut rows = omit::limited_rows(resource, merge.update(&merge.unmasked), merge.options);
+    rows.retain(|row| !merge.has_removal && allows(row, changes));
 
-    let mut others = Patch::default();
-    add_except(merge, &mut others, &paths)?;
-    Ok(if has_only_tags(&others) { paths } else { Vec::new() })
+    // The values of a row that does not apply are sent, which can rule out another row.
+    while !rows.is_empty() {
+        let paths = Vec::from_iter(rows.iter().flat_map(|row| row.paths).copied());
+        let mut others = Patch::default();
+        add_except(merge, &mut others, &paths)?;
+        if rows.iter().all(|row| allows(row, &others)) {
+            return Ok(paths);
+        }
+        rows.retain(|row| allows(row, &others));
+    }
+    Ok(Vec::new())
+}
+
+/// Whether the program has a write-only value in this top-level property.
+fn has_write_only_input(merge: &Merge<'_>, cfn_name: &str) -> bool {
+    updates::resolve(merge.resource(), cfn_name).is_some_and(|target| {
+        merge.new.get(&target.path).is_some_and(|input| write_only::has_resendable_value(input, target.place))
+    })
 }
 
 /// Sets one updatable value to what it is, preferably a scalar, because an empty patch would not be sent.

@@ -28,10 +28,10 @@ pub(super) struct Verdicts {
 }
 
 impl Verdicts {
-    /// `omitted` has the paths of the `tags-only` rows, if those apply.
+    /// `omitted` has the paths of the `tags-only` and `beside` rows that apply.
     pub(super) fn of(resource: Resource, update: Update<'_>, options: Options<'_>, omitted: &[&'static str]) -> Self {
         let mut by_path = Vec::from_iter(omitted.iter().map(|path| (*path, Verdict::Omit)));
-        for row in rows(resource, update).filter(|row| !row.tags_only) {
+        for row in rows(resource, update).filter(|row| !row.is_limited()) {
             for path in row.paths {
                 if let Some(target) = updates::resolve(resource, path) {
                     by_path.push((*path, verdict(resource, row, path, &target, update, options)));
@@ -54,20 +54,21 @@ impl Verdicts {
     }
 }
 
-/// The paths that an update omits if it sends nothing but tags: all those of the `tags-only` rows, or none.
-pub(super) fn beside_tags(resource: Resource, update: Update<'_>, options: Options<'_>) -> Vec<&'static str> {
+/// The `tags-only` and `beside` rows whose paths can all stay as they were read.
+pub(super) fn limited_rows(resource: Resource, update: Update<'_>, options: Options<'_>) -> Vec<&'static Row> {
     // Cloud Control validates what the read has in place of the value, which may lack a required write-only part.
     let can_stay = |path: &&str| {
         let Some(target) = updates::resolve(resource, path) else { return false };
         let is_valid = match update.model.get(*path) {
-            Some(json) => !Rules::of(options.schema).expanded(update.model).member(path).expanded(json).rejects(json),
+            Some(json) => {
+                !Rules::of(options.schema).expanded(update.model).member(path).expanded(json).fails_validation(json)
+            }
             None => !target.property.required(),
         };
         is_valid && !changes(&target, update)
     };
-    let paths: Vec<_> = rows(resource, update).filter(|row| row.tags_only).flat_map(|row| row.paths).copied().collect();
-    let follows_failure = options.resend == Resend::Always || options.refusal.is_some();
-    if !follows_failure && paths.iter().all(can_stay) { paths } else { Vec::new() }
+    let limited = rows(resource, update).filter(|row| row.is_limited() && options.resend != Resend::Always);
+    limited.filter(|row| row.paths.iter().all(can_stay)).collect()
 }
 
 /// The `not-resent` rows whose `when` holds before and after the update.
@@ -95,9 +96,10 @@ fn verdict(
         return if is_missing { Verdict::SendEmpty } else { Verdict::Omit };
     }
 
-    // A failed write may have changed the value, unless the handler rejects every change of it. No action is repeated.
+    // A failed write may have changed the value, unless the handler rejects it or every change of it. No action is repeated.
     let is_in_doubt = options.resend == Resend::Always
         && !row.one_time
+        && !row.rejected
         && options.state.zip(target.path.split('/').next()).is_none_or(|(state, name)| state.is_in_doubt(name))
         && !updates::rows(&UNCHANGEABLE, resource).any(|row| row.paths.contains(&path));
     let mut related = row.unless_changed.iter().filter_map(|path| updates::resolve(resource, path));
