@@ -136,10 +136,7 @@ async fn an_empty_list_goes_from_an_object_that_the_refusal_names() {
             edit: json!({"timeout": 4}),
             message: "imageConfig has an empty member",
         };
-        assert_eq!(
-            function.refused().await,
-            Some(json!({"Timeout": 4, "Layers": [], "ImageConfig": {"Command": ["a"]}}))
-        );
+        assert_eq!(function.refused().await, Some(json!({"Timeout": 4, "ImageConfig": {"Command": ["a"]}})));
     }
 }
 

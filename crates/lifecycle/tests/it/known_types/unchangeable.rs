@@ -97,8 +97,6 @@ async fn a_value_that_only_a_create_takes_warns_when_it_changes() {
         ("memorydb:Cluster", "AutoMinorVersionUpgrade", json!(true), json!(false), fails),
         ("paymentcryptography:Key", "KeyAttributes", usage("TR31_B0"), usage("TR31_C0"), fails),
         ("batch:JobQueue", "SchedulingPolicyArn", Json::Null, json!("arn:a"), may_fail),
-        ("batch:JobQueue", "SchedulingPolicyArn", json!("arn:a"), Json::Null, may_fail),
-        ("batch:SchedulingPolicy", "FairsharePolicy", json!({"ShareDecaySeconds": 1}), Json::Null, may_fail),
         ("gamelift:ContainerFleet", "FleetRoleArn", json!("arn:a"), json!("arn:b"), may_fail),
         ("mediaconnect:Bridge", "Name", json!("a"), json!("b"), may_fail),
         ("mediapackage:OriginEndpoint", "ChannelId", json!("a"), json!("b"), may_fail),
@@ -114,6 +112,8 @@ async fn a_value_that_only_a_create_takes_warns_when_it_changes() {
     for (token, old, new) in [
         ("appsync:GraphQlApi", json!({"Visibility": "GLOBAL"}), json!({"Visibility": "GLOBAL", "XrayEnabled": true})),
         ("batch:JobQueue", json!({"SchedulingPolicyArn": "arn:a"}), json!({"SchedulingPolicyArn": "arn:b"})),
+        ("batch:JobQueue", json!({"SchedulingPolicyArn": "arn:a"}), json!({})),
+        ("batch:SchedulingPolicy", json!({"FairsharePolicy": {"ShareDecaySeconds": 1}}), json!({})),
         ("cloudtrail:EventDataStore", json!({}), json!({"KmsKeyId": "alias/a"})),
         (
             "vpclattice:ResourceGateway",
@@ -157,15 +157,16 @@ async fn no_update_after_the_advised_resharding_sends_the_old_count() {
         let mut group = Deployment::new(history, "elasticache:ReplicationGroup", &program(2, "first"), &live).await;
         group.cloud.with(|script| script.hidden = vec!["/NumNodeGroups"]);
         let warnings = group.diff(&program(3, "first")).warnings.join("\n");
-        assert!(warnings.contains("then deploy the same number, without `ignoreChanges`"), "{warnings}");
+        assert!(warnings.contains("and list the input in `ignoreChanges`"), "{warnings}");
         group.refuse("NotUpdatable", "Immutable");
         group.update(&program(3, "first")).await.unwrap_err();
 
         group.set("/NumNodeGroups", json!(3));
-        assert_eq!(group.update(&program(3, "first")).await.unwrap()["NumNodeGroups"], 3);
-        assert_eq!(group.diff(&program(3, "second")).warnings, [""; 0]);
-        group.update(&program(3, "second")).await.unwrap();
+        // The engine passes the old count for the ignored input.
+        group.ignore_changes = vec!["numNodeGroups".to_owned()];
+        assert_eq!(group.diff(&program(2, "second")).warnings, [""; 0]);
+        group.update(&program(2, "second")).await.unwrap();
         let last = group.cloud.patches().pop().unwrap();
-        assert!(last.as_array().unwrap().contains(&json!({"op": "add", "path": "/NumNodeGroups", "value": 3})));
+        assert_eq!(last, json!([{"op": "replace", "path": "/ReplicationGroupDescription", "value": "second"}]));
     }
 }

@@ -209,7 +209,7 @@ fn a_conditional_property_may_replace() {
 }
 
 #[test]
-fn create_only_tags_warn() {
+fn tags_that_the_schema_calls_not_updatable_do_not_warn() {
     let fixed_tags = resource(|model| {
         tag_list(model);
         if let Some(tags) = &mut model.tags {
@@ -218,11 +218,7 @@ fn create_only_tags_warn() {
     });
     let tags = |value: &str| json!({ "tags": [{ "key": "a", "value": value }] });
     let response = difference(fixed_tags, tags("1"), tags("1"), tags("2"));
-    assert_eq!(
-        response.warnings,
-        ["changing tags may fail: the schema of AWS::Test::Thing does not allow tag updates; if it fails, \
-             replace the resource with `pulumi up --replace`"]
-    );
+    assert_eq!((response.detailed.len(), response.warnings), (1, Vec::new()));
 }
 
 #[test]

@@ -121,8 +121,8 @@ async fn a_state_machine_gets_one_definition() {
 
 #[tokio::test]
 async fn a_listed_conditionally_create_only_value_is_resent() {
-    let old = json!({"advancedSecurityOptions": {"enabled": true, "masterUserOptions": {"masterUserName": "u"}}});
-    let live = json!({"AdvancedSecurityOptions": {"Enabled": true}});
-    let edit = Edit::new("elasticsearch:Domain", &old, json!({"tags": [{"key": "k", "value": "v"}]}), &live);
-    assert_eq!(edit.model().await["AdvancedSecurityOptions"]["MasterUserOptions"], json!({"MasterUserName": "u"}));
+    let old = json!({"region": "eu-west-1", "rawMessageDelivery": false});
+    let live = json!({"RawMessageDelivery": false});
+    let edit = Edit::new("sns:Subscription", &old, json!({"rawMessageDelivery": true}), &live);
+    assert_eq!(edit.model().await["Region"], "eu-west-1");
 }
