@@ -102,7 +102,7 @@ async fn a_tag_beside_another_write_only_input_or_its_removal_still_sends_the_va
     let account = Account::start().await;
     for (token, name, value) in [
         ("elasticbeanstalk:Environment", "templateName", json!("base")),
-        ("synthetics:Canary", "runConfig", json!({"environmentVariables": {"STAGE": "dev"}})),
+        ("synthetics:Canary", "resourcesToReplicateTags", json!(["lambda-function"])),
     ] {
         let mut case = case(token);
         case["program"][name] = value;
