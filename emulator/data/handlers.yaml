@@ -89,6 +89,11 @@ AWS::AmazonMQ::Broker:
     then: { side-effect: reboots the broker }
     source: go-to-k/cdkd#6788
     evidence: seen
+  - paths: [/LdapServerMetadata/ServiceAccountPassword]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
 
 AWS::Amplify::App:
   - paths: [/CustomHeaders]
@@ -474,6 +479,11 @@ AWS::DataSync::LocationFSxONTAP:
     then: { side-effect: adds a secret version }
     source: go-to-k/cdkd#8485
     evidence: seen
+  - paths: [/Protocol/SMB/Password]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
 
 AWS::DataSync::Task:
   - paths: [/Name]
@@ -569,6 +579,19 @@ AWS::DMS::Endpoint:
     then: { copy: { of: /MongoDbSettings/Username, undoes: [edit] } }
     source: go-to-k/cdkd#9692
     evidence: seen
+  - paths:
+      - /Password
+      - /DocDbSettings/SecretsManagerSecretId
+      - /GcpMySQLSettings/Password
+      - /KafkaSettings/SaslPassword
+      - /MicrosoftSqlServerSettings/Password
+      - /MongoDbSettings/Password
+      - /OracleSettings/AsmPassword
+      - /RedisSettings/AuthPassword
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
 
 AWS::DocDB::DBCluster:
   - paths: [/MasterUserPassword]
@@ -612,6 +635,13 @@ AWS::DynamoDB::GlobalTable:
     evidence: seen
   - paths: [/WriteProvisionedThroughputSettings/WriteCapacityAutoScalingSettings/SeedCapacity]
     then: { side-effect: resets the scaling targets }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths:
+      - /GlobalSecondaryIndexes/*/WriteProvisionedThroughputSettings/WriteCapacityAutoScalingSettings/SeedCapacity
+      - /Replicas/*/ReadProvisionedThroughputSettings/ReadCapacityAutoScalingSettings/SeedCapacity
+    then: keep
+    always: true
     source: go-to-k/cdkd#8485
     evidence: seen
 
@@ -760,6 +790,11 @@ AWS::EFS::FileSystem:
     always: true
     source: go-to-k/cdkd#8485
     evidence: seen
+  - paths: [/ReplicationConfiguration/Destinations/*/KmsKeyId]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: inferred
 
 AWS::EKS::Nodegroup:
   - paths: [/ReleaseVersion]
@@ -806,6 +841,11 @@ AWS::ElastiCache::User:
     evidence: seen
   - paths: [/Passwords]
     then: { side-effect: sets the passwords }
+    source: go-to-k/cdkd#6788
+    evidence: seen
+  - paths: [/Passwords]
+    then: keep
+    always: true
     source: go-to-k/cdkd#6788
     evidence: seen
 
@@ -890,6 +930,11 @@ AWS::Elasticsearch::Domain:
     then: { side-effect: writes the master user }
     source: go-to-k/cdkd#8485
     evidence: seen
+  - paths: [/AdvancedSecurityOptions/MasterUserOptions]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: inferred
 
 AWS::Events::EventBusPolicy:
   - paths: [/Statement]
@@ -1154,6 +1199,11 @@ AWS::MediaLive::Input:
     then: { side-effect: updates the input }
     source: go-to-k/cdkd#8485
     evidence: seen
+  - paths: [/Destinations/*/StaticIpAddress]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: seen
 
 AWS::MemoryDB::User:
   - paths: [/AccessString, /AuthenticationMode]
@@ -1178,6 +1228,11 @@ AWS::OpenSearchServerless::Index:
     always: true
     source: go-to-k/cdkd#8485
     evidence: seen
+  - paths: [/Settings/Index/KnnAlgoParamEfSearch]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: inferred
 
 AWS::OpenSearchService::Domain:
   - paths: [/AIMLOptions/S3VectorsEngine]
@@ -1397,6 +1452,13 @@ AWS::S3::Bucket:
     then: { side-effect: writes the rules }
     source: go-to-k/cdkd#8485
     evidence: seen
+  - paths:
+      - /MetadataConfiguration/AnnotationTableConfiguration/EncryptionConfiguration
+      - /MetadataConfiguration/InventoryTableConfiguration/EncryptionConfiguration
+    then: keep
+    always: true
+    source: go-to-k/cdkd#8485
+    evidence: inferred
 
 AWS::SageMaker::InferenceComponent:
   - paths: [/RuntimeConfig]
@@ -1407,6 +1469,11 @@ AWS::SageMaker::InferenceComponent:
     evidence: seen
   - paths: [/RuntimeConfig/CopyCount]
     then: { side-effect: updates the component }
+    source: go-to-k/cdkd#8485
+    evidence: seen
+  - paths: [/RuntimeConfig/CopyCount, /Specifications/*/Container/Image, /Specifications/*/DataCacheConfig]
+    then: keep
+    always: true
     source: go-to-k/cdkd#8485
     evidence: seen
 
@@ -1516,6 +1583,12 @@ AWS::Synthetics::Canary:
     evidence: seen
   - paths: [/Code/S3Bucket]
     then: { side-effect: deploys the code }
+    source: go-to-k/cdkd#6788
+    evidence: seen
+  - paths: [/Code/S3Bucket, /Code/S3Key, /Code/S3ObjectVersion, /Code/Script]
+    unchanged: [/Code, /RuntimeVersion]
+    then: keep
+    always: true
     source: go-to-k/cdkd#6788
     evidence: seen
 
