@@ -67,6 +67,8 @@ SENT_ONCE = [
     "SourceDBInstanceIdentifier",
     "StackInstancesGroup",
 ]
+# The values that an update must send in place of a removed write-only one, as CloudFormation does.
+RESETS = {"AccessControl": "Private"}
 
 
 class Created(NamedTuple):
@@ -285,6 +287,7 @@ class Trial:
         write_only, actual = self.pair["writeOnly"], old
         if self.cloud.of("UpdateResource"):
             actual = wire.apply_patch(without(old, write_only), self.cloud.patch())
+        wanted = wanted | {name: value for name, value in RESETS.items() if name in old and name not in wanted}
 
         sent_once = SENT_ONCE + self.pair["createOnly"]
         optional = [live_models.steps(path) for path in sent_once if not changed(old, wanted, [path])]
