@@ -2,9 +2,7 @@
 #![allow(clippy::disallowed_methods, reason = "a build script reads its inputs and Cargo's environment")]
 
 mod build {
-    pub mod structs;
     pub mod tables;
-    pub mod tokens;
 }
 
 use std::path::Path;

@@ -3,22 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use proc_macro2::TokenStream;
-use quote::{format_ident, quote};
-use semantics::Tables;
-use semantics::formats::{Equivalent, Existence, NameRule, Replacement, SharedList, StableOutputs, StampRequest};
+use quote::quote;
+use semantics::compile::tokens::{array, list, map, option, pairs, string, strings, tuple};
+use semantics::compile::{equivalents, stateful, structs};
+use semantics::formats::{Existence, NameRule, Replacement, SharedList, StableOutputs, StampRequest};
 use semantics::names::CfnType;
 use semantics::updates::Updates;
 use semantics::writes::{TypeRow, Writes};
-
-use super::structs;
-use super::tokens::{array, list, map, option, pairs, string, strings, tuple};
+use semantics::{Tables, sections};
 
 const SERVICE_NAMES: &str = include_str!("../../../cf-schemas/semantics/service-names.tsv");
-
-/// The sections of a table, for [`structs::emit`]. Each static has its section's name in capitals.
-macro_rules! sections {
-    ($table:ident: $($section:ident),* $(,)?) => { &[$(structs::section(stringify!($section), &$table.$section)),*] };
-}
 
 /// Returns the name and the code of each file.
 pub fn emit(tables: &Tables) -> [(&'static str, TokenStream); 8] {
@@ -70,15 +64,7 @@ fn writes(table: &Writes) -> TokenStream {
     ])
 }
 
-fn equivalents(table: &BTreeMap<CfnType, Equivalent>) -> TokenStream {
-    map("EQUIVALENTS", &BTreeMap::from_iter(table.iter().map(|(name, row)| (&**name, row.r#use.clone()))))
-}
-
 fn existence(table: &Existence) -> TokenStream {
-    let classes = table.stateful.iter().map(|(cfn_type, class)| {
-        let class = format_ident!("{}", format!("{class:?}"));
-        tuple([string(cfn_type), quote!(Class::#class)])
-    });
     let calls = table.creation_stamps.iter().map(|call| {
         let (cfn_type, service, result) = (&*call.r#type, &call.service, &call.result);
         let request = match &call.request {
@@ -92,7 +78,7 @@ fn existence(table: &Existence) -> TokenStream {
     TokenStream::from_iter([
         list("GLOBAL", &table.global),
         list("ORGANIZATION_WIDE", &table.organization_wide),
-        array("STATEFUL", &quote!((&str, Class)), classes),
+        stateful(&table.stateful),
         pairs("STATELESS_WITH", &table.stateless_with),
         list("MUST_BE_EMPTY", &table.must_be_empty),
         map("DELETION_PROTECTIONS", &table.deletion_protections),

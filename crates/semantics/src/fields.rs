@@ -1,4 +1,4 @@
-//! A row as a list of fields, from which the build script of `lifecycle` generates structs.
+//! A row as a list of fields, from which a build script generates structs.
 
 use std::collections::BTreeMap;
 

@@ -7,12 +7,15 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | `names` | the types of fields that name a resource type or a property |
-//! | `fields` | a row as a list of fields, from which the build script of `lifecycle` generates structs |
+//! | `fields` | a row as a list of fields, from which `compile` generates structs |
 //! | `declare` | the macros that declare a format |
 //! | `formats`, `updates`, `writes` | the formats |
 //! | `kept_values` | one table that is read in place |
 //! | `tables` | all tables together |
+//! | `compile` | Rust constants for build scripts |
 
+#[cfg(feature = "compile")]
+pub mod compile;
 mod declare;
 pub mod fields;
 pub mod formats;

@@ -26,7 +26,6 @@ records! {
         captures: Vec<Capture>,
         deletes: Vec<Delete>,
     }
-    Capture { r#type: CfnType, of: String, advice: Option<String> }
 }
 
 rows! {
@@ -37,4 +36,9 @@ rows! {
     Unreadable { property: Path, assumed: Option<String>, advice: String }
     Pitfall { property: Path, note: String }
     Delete { effect: String }
+}
+
+rows! {
+    without a source:
+    Capture { of: String, advice: Option<String> }
 }

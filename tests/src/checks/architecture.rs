@@ -10,7 +10,7 @@ pub const ALLOWED: &[(&str, &[&str])] = &[
         "crates/converter",
         &["aws", "cfn", "generated", "lifecycle", "metadata", "protocol", "provider", "semantics", "value"],
     ),
-    ("crates/lifecycle", &["cfn", "metadata", "value"]),
+    ("crates/lifecycle", &["cfn", "metadata", "semantics", "value"]),
     ("crates/lowering", &["cfn", "metadata", "semantics"]),
     ("crates/metadata", &[]),
     ("crates/package-schema", &[]),

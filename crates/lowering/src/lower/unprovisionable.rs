@@ -2,13 +2,8 @@
 
 use crate::package::deprecation::NOT_PROVISIONABLE;
 use crate::source::supported::Supported;
-use crate::source::yaml;
+use crate::source::tables::{self, EQUIVALENTS};
 use cfn::ResourceSchema;
-use semantics::formats::Equivalent;
-use std::collections::BTreeMap;
-
-/// The provider's errors use the same table.
-const EQUIVALENTS: &str = include_str!("../../../../cf-schemas/semantics/equivalents.yaml");
 
 /// Starts the description with a deprecation notice if Cloud Control does not support the type.
 ///
@@ -24,8 +19,7 @@ pub(crate) fn deprecate(schema: &mut ResourceSchema, supported: &Supported) {
 }
 
 fn equivalents(cfn_type: &str) -> Option<String> {
-    let table: BTreeMap<String, Equivalent> = yaml::read("equivalents.yaml", EQUIVALENTS).ok()?;
-    let tokens: Vec<_> = table.get(cfn_type)?.r#use.iter().map(|name| format!("aws-native:{name}")).collect();
+    let tokens: Vec<_> = tables::get(&EQUIVALENTS, cfn_type)?.iter().map(|name| format!("aws-native:{name}")).collect();
     Some(tokens.join(" or "))
 }
 

@@ -9,4 +9,5 @@ pub mod overlay;
 pub mod semantics;
 pub mod skip;
 pub(crate) mod supported;
+pub(crate) mod tables;
 pub mod yaml;

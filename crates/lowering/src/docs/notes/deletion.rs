@@ -1,14 +1,15 @@
 //! The note on what a delete through Cloud Control leaves behind.
 
 use metadata::model::Resource;
-use semantics::writes::Delete;
+
+use crate::source::tables::DELETES;
 
 const MAY_SNAPSHOT: &str =
     "**A delete** may take a final snapshot, since its handler has that permission, but do not rely on one.";
 
 /// Returns the type's row of the table `deletes`, or else what the permissions of its delete handler suggest.
-pub(super) fn note(resource: &Resource, rows: &[Delete]) -> Option<String> {
-    if let Some(row) = rows.iter().find(|row| row.r#type == resource.cfn_type) {
+pub(super) fn note(resource: &Resource) -> Option<String> {
+    if let Some(row) = DELETES.iter().find(|row| row.cfn_type == resource.cfn_type) {
         return Some(format!("**A delete** {}.", row.effect));
     }
     let mut actions = resource.handlers.delete.as_ref()?.permissions.iter();

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use metadata::model::{Property, Resource, Type};
-use semantics::formats::{Class, SharedList};
+use semantics::formats::Class;
 use semantics::kept_values;
 
 use super::scope::{Note, Scope};
-use super::tables::{CREDENTIALS, TABLES, Tables, Updates, Writes};
 use super::{capture, deletion, uploads};
+use crate::source::tables::{self, CREDENTIALS, SharedList};
 
 const DATA_OPTIONS: &str = "With the provider setting `protectData: true`, every replacement and delete needs consent. \
     The resource option `protect` prevents both, and `retainOnDelete` keeps the old resource. Deploy either option with \
@@ -45,11 +45,8 @@ impl Facts {
     pub(super) fn of(resource: &Resource, kind: PackageKind) -> Self {
         let mut facts = Self::default();
         facts.add_metadata(resource);
-        // The tables list only AWS's types, so a package of third-party types does not parse them.
-        if resource.cfn_type.starts_with("AWS::")
-            && let Ok(tables) = &*TABLES
-        {
-            facts.add_tables(resource, tables, kind);
+        if resource.cfn_type.starts_with("AWS::") {
+            facts.add_tables(resource, kind);
         }
         facts
     }
@@ -81,11 +78,11 @@ impl Facts {
         read_only.for_each(|path| self.add(resource, path, Note::ReadOnly));
     }
 
-    fn add_tables(&mut self, resource: &Resource, tables: &Tables, kind: PackageKind) {
-        self.class = tables.existence.stateful.get(resource.cfn_type.as_str()).copied();
+    fn add_tables(&mut self, resource: &Resource, kind: PackageKind) {
+        self.class = tables::get(&tables::STATEFUL, &resource.cfn_type);
         self.resource.extend(self.class.map(|class| format!("{} {DATA_OPTIONS}", data_note(class))));
-        self.resource.extend(deletion::note(resource, &tables.writes.deletes));
-        self.resource.extend(capture::note(resource, &tables.writes.captures));
+        self.resource.extend(deletion::note(resource));
+        self.resource.extend(capture::note(resource));
         self.resource.extend(SEE_ALSO.iter().filter(|row| row.0 == resource.cfn_type).map(|row| row.1.to_owned()));
         self.add_uploads(resource);
         let credentials =
@@ -95,14 +92,14 @@ impl Facts {
         if !credentials.is_empty() {
             self.resource.push(format!("Secret outputs: `{}`.", credentials.join("`, `")));
         }
-        if let Some(path) = tables.names.get(resource.cfn_type.as_str()).and_then(|rule| rule.nested.as_ref()) {
+        if let Some(path) = tables::get(&tables::NESTED_NAMES, &resource.cfn_type) {
             self.add(resource, path, Note::Replaces);
         }
-        for list in tables.shared_lists.iter().filter(|list| list.r#type == resource.cfn_type) {
-            self.add(resource, &list.path, shared_list(list));
+        for list in tables::SHARED_LISTS.iter().filter(|list| list.cfn_type == resource.cfn_type) {
+            self.add(resource, list.path, shared_list(list));
         }
-        self.add_updates(resource, &tables.updates);
-        self.add_writes(resource, &tables.writes, kind);
+        self.add_updates(resource);
+        self.add_writes(resource, kind);
         if self.class.is_some() {
             let conditional = self.inputs.iter_mut().filter(|(_, note)| *note == Note::Conditional);
             conditional.for_each(|(_, note)| *note = Note::ConditionalWithData);
@@ -119,38 +116,38 @@ impl Facts {
         }
     }
 
-    fn add_updates(&mut self, resource: &Resource, updates: &Updates) {
+    fn add_updates(&mut self, resource: &Resource) {
         let cfn_type = resource.cfn_type.as_str();
-        let accepted = updates.accepted.iter().filter(|row| row.r#type == cfn_type);
-        for path in accepted.filter(|row| row.only.is_empty() && row.is.is_empty()).flat_map(|row| &row.paths) {
+        let accepted = tables::ACCEPTED.iter().filter(|row| row.cfn_type == cfn_type);
+        for path in accepted.filter(|row| row.only.is_empty() && row.is.is_empty()).flat_map(|row| row.paths) {
             let accepted = sdk_path(resource, path);
             self.inputs.retain(|(path, note)| *note != Note::Conditional || !is_within(path, accepted.as_slice()));
         }
-        for row in updates.conditional.iter().filter(|row| row.r#type == cfn_type) {
+        for row in tables::CONDITIONAL.iter().filter(|row| row.cfn_type == cfn_type) {
             row.paths.iter().for_each(|path| self.add(resource, path, Note::Conditional));
         }
-        for row in updates.unchangeable.iter().filter(|row| row.r#type == cfn_type) {
-            let note = match row.advice.as_ref().filter(|_| !row.is.is_empty()) {
+        for row in tables::UNCHANGEABLE.iter().filter(|row| row.cfn_type == cfn_type) {
+            let note = match row.advice.filter(|_| !row.is.is_empty()) {
                 Some(advice) => Note::Other(format!("AWS rejects changes while it is in use; {advice}.")),
                 None if row.only.is_empty() => Note::Unchangeable,
                 None => Note::Other("AWS rejects changes and removals, but accepts additions.".to_owned()),
             };
             row.paths.iter().for_each(|path| self.add(resource, path, note.clone()));
         }
-        self.add_removals(resource, updates);
+        self.add_removals(resource);
     }
 
-    fn add_removals(&mut self, resource: &Resource, updates: &Updates) {
+    fn add_removals(&mut self, resource: &Resource) {
         let cfn_type = resource.cfn_type.as_str();
         let mut notes = BTreeMap::from_iter(kept_values::of(cfn_type).map(|path| (path, format!("{KEPT}."))));
-        for row in updates.granting.iter().filter(|row| row.r#type == cfn_type) {
+        for row in tables::GRANTING.iter().filter(|row| row.cfn_type == cfn_type) {
             let note = format!("{KEPT}; to end the access, set it to `{}`.", row.instead);
-            notes.extend(row.paths.iter().map(|path| (&**path, note.clone())));
+            notes.extend(row.paths.iter().map(|path| (*path, note.clone())));
         }
-        for row in updates.removed.iter().filter(|row| row.r#type == cfn_type) {
-            for path in row.paths.iter().map(|path| &**path) {
+        for row in tables::REMOVED.iter().filter(|row| row.cfn_type == cfn_type) {
+            for path in row.paths.iter().copied() {
                 let kept = if row.entries { "AWS keeps the items that you remove" } else { KEPT };
-                match &row.advice {
+                match row.advice {
                     _ if row.reset.is_some() => notes.remove(path),
                     Some(advice) => notes.insert(path, format!("{kept}; {advice}.")),
                     None => notes.insert(path, format!("{kept}.")),
@@ -160,29 +157,28 @@ impl Facts {
         notes.into_iter().for_each(|(path, note)| self.add(resource, path, Note::Other(note)));
     }
 
-    fn add_writes(&mut self, resource: &Resource, writes: &Writes, kind: PackageKind) {
+    fn add_writes(&mut self, resource: &Resource, kind: PackageKind) {
         let cfn_type = resource.cfn_type.as_str();
-        if writes.overwriting.iter().any(|row| row.r#type == cfn_type) {
+        if tables::OVERWRITING.iter().any(|row| row.cfn_type == cfn_type) {
             let text =
                 "AWS would overwrite an existing resource of the same name, so the provider rejects such a create.";
             self.resource.push(text.to_owned());
         }
 
-        if let Some(names) = writes.adjusted.get(cfn_type) {
+        if let Some(names) = tables::get(&tables::ADJUSTED, cfn_type) {
             self.resource.push(format!("AWS may adjust the values of `{}`.", names.join("`, `")));
         }
-        for name in writes.extended.get(cfn_type).into_iter().flatten() {
+        for name in tables::get(&tables::EXTENDED, cfn_type).unwrap_or_default() {
             self.add(resource, name, Note::Other("AWS adds entries of its own.".to_owned()));
         }
 
-        for row in writes.delete_only.iter().filter(|row| row.r#type == cfn_type) {
-            let text = if kind == PackageKind::BuiltIn && (cfn_type, &*row.property) == EMPTY_ON_DELETE {
+        for row in tables::DELETE_ONLY.iter().filter(|row| row.cfn_type == cfn_type) {
+            let text = if kind == PackageKind::BuiltIn && (cfn_type, row.property) == EMPTY_ON_DELETE {
                 "The provider deletes the images, also in a replacement. Deploy a change with `pulumi up` before you \
                  delete the repository."
                     .to_owned()
             } else {
-                let assumed =
-                    row.assumed.as_ref().map(|value| format!(", which assumes `{value}`")).unwrap_or_default();
+                let assumed = row.assumed.map(|value| format!(", which assumes `{value}`")).unwrap_or_default();
                 let guard =
                     if row.snapshot { " If it is set, even `pulumi destroy` asks for your consent." } else { "" };
                 format!(
@@ -190,17 +186,17 @@ impl Facts {
                     row.advice
                 )
             };
-            self.add(resource, &row.property, Note::Other(text));
+            self.add(resource, row.property, Note::Other(text));
         }
 
-        for row in writes.pitfalls.iter().filter(|row| row.r#type == cfn_type) {
-            self.add(resource, &row.property, Note::Other(row.note.clone()));
+        for row in tables::PITFALLS.iter().filter(|row| row.cfn_type == cfn_type) {
+            self.add(resource, row.property, Note::Other(row.note.to_owned()));
         }
-        for row in writes.unreadable.iter().filter(|row| row.r#type == cfn_type) {
-            let value = row.assumed.as_ref().map_or("set".to_owned(), |value| format!("not `{value}`"));
+        for row in tables::UNREADABLE.iter().filter(|row| row.cfn_type == cfn_type) {
+            let value = row.assumed.map_or("set".to_owned(), |value| format!("not `{value}`"));
             let text =
                 format!("**Cloud Control cannot read or delete the resource** if this is {value}; {}.", row.advice);
-            self.add(resource, &row.property, Note::Other(text));
+            self.add(resource, row.property, Note::Other(text));
         }
     }
 }
@@ -225,7 +221,7 @@ fn data_note(class: Class) -> &'static str {
 }
 
 fn shared_list(list: &SharedList) -> Note {
-    let default = if list.default.is_empty() { "" } else { " First setting the list removes AWS's default entries." };
+    let default = if list.has_default { " First setting the list removes AWS's default entries." } else { "" };
     Note::Other(format!(
         "Shared list: the program owns only the entries that it lists. Others, such as those from `{}`, stay unless \
          the provider setting `exclusiveLists` has this type.{default}",

@@ -32,7 +32,6 @@ mod facts;
 mod features;
 mod nested;
 mod scope;
-mod tables;
 mod unions;
 mod uploads;
 

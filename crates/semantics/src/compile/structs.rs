@@ -4,14 +4,22 @@ use std::collections::BTreeMap;
 
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
-use semantics::fields::{Field, Row};
 
 use super::tokens::{array, option, strings};
+use crate::fields::{Field, Row};
 
 type Fields<'t> = BTreeMap<&'static str, Field<'t>>;
 
 /// The name of a section's static, and its rows.
 pub type Section<'t> = (String, Vec<Fields<'t>>);
+
+/// Sections of a table, for [`emit`]. Each static has its section's name in capitals.
+#[macro_export]
+macro_rules! sections {
+    ($table:ident: $($section:ident),* $(,)?) => {
+        &[$($crate::compile::structs::section(stringify!($section), &$table.$section)),*]
+    };
+}
 
 /// Returns a row once for each of its alternatives.
 pub fn section<'t>(name: &str, rows: &'t [impl Row]) -> Section<'t> {
