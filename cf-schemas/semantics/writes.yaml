@@ -109,6 +109,28 @@ extended-by-users:
   AWS::Cognito::UserPoolUser: [userAttributes]
   AWS::EC2::Instance: [blockDeviceMappings, volumes]
 
+# Two properties of one object, by SDK name, of which a read has both if a write had one. An update may drop such a copy
+# without a warning. A value that merely equals an unlisted sibling may be someone's setting.
+#   filled: the values that AWS adds to the copy, other than empty ones, false and zero.
+copies:
+  # The only target group gets the weight 1.
+  - { type: "AWS::ElasticLoadBalancingV2::Listener", names: [targetGroupArn, forwardConfig], filled: ["1"] }
+  - { type: "AWS::ElasticLoadBalancingV2::ListenerRule", names: [targetGroupArn, forwardConfig], filled: ["1"] }
+  - { type: "AWS::ElasticLoadBalancingV2::ListenerRule", names: [values, hostHeaderConfig] }
+  - { type: "AWS::ElasticLoadBalancingV2::ListenerRule", names: [values, pathPatternConfig] }
+
+# Inputs of any of AWS's types, by SDK name at any depth, that the schemas leave untyped although they are maps or
+# structures in which null is invalid. Programs rely on a null there being dropped.
+not-documents:
+  [
+    additionalInfo, additionalParams, airflowConfigurationOptions, arguments, athenaProperties, attributes,
+    backupOptions, cognitoEvents, connectionProperties, costFilters, customerMetadataProperties, defaultArguments,
+    defaultRunProperties, environment, instanceAttributes, nonOverridableArguments, parameterNameValues,
+    parameterValues, parameters, plannedBudgetLimits, principalTags, pythonProperties, requestModels, responseModels,
+    responseParameters, responseTemplates, routeSettings, sparkProperties, stageVariables, statement,
+    supportedLoginProviders, tags, taskParameters,
+  ]
+
 # Top-level write-only inputs whose content a read returns under another name. While `input` has a secret, all of `output`
 # is secret.
 echoes:

@@ -2,6 +2,7 @@
 
 use lifecycle::cloud::CloudErrorKind;
 use lifecycle::model::requests::Failure;
+use lifecycle::model::row_paths::RULE_BUS;
 use serde_json::{Map as JsonMap, Value as Json};
 
 use super::cloud_control::api::{Api as _, RequestError};
@@ -64,10 +65,10 @@ impl Inventory {
         model: Option<String>,
         token: Option<String>,
     ) -> Result<(Vec<String>, Option<String>), RequestError> {
-        if type_name == "AWS::Events::Rule"
+        if type_name == RULE_BUS.cfn_type
             && let Some(model) = &model
         {
-            return match serde_json::from_str::<Json>(model).unwrap_or_default()["EventBusName"].as_str() {
+            return match serde_json::from_str::<Json>(model).unwrap_or_default()[RULE_BUS.path].as_str() {
                 Some("default") | None => Ok((Vec::new(), None)),
                 Some(_) if self.leaves_emulator("events") => {
                     Err(unsent("ListRules", "Cloud Control has a custom endpoint, but events has none"))

@@ -9,7 +9,7 @@ use semantics::compile::{equivalents, stateful, structs};
 use semantics::formats::{Existence, NameRule, Replacement, SharedList, StableOutputs, StampRequest};
 use semantics::names::CfnType;
 use semantics::updates::Updates;
-use semantics::writes::{TypeRow, Writes};
+use semantics::writes::{Copies, TypeRow, Writes};
 use semantics::{Tables, sections};
 
 const SERVICE_NAMES: &str = include_str!("../../../cf-schemas/semantics/service-names.tsv");
@@ -45,6 +45,9 @@ fn updates(table: &Updates) -> TokenStream {
 /// Only descriptions use `pitfalls` and `captures`.
 fn writes(table: &Writes) -> TokenStream {
     let types = |name, rows: &[TypeRow]| list(name, &Vec::from_iter(rows.iter().map(|row| &*row.r#type)));
+    let copies = table.copies.iter().map(|Copies { r#type: cfn_type, names: (one, other), filled }| {
+        tuple([string(cfn_type), tuple([string(one), string(other)]), strings(filled)])
+    });
     let echoes = table.echoes.iter().map(|row| tuple([string(&row.r#type), string(&row.input), string(&row.output)]));
     TokenStream::from_iter([
         types("OVERWRITING", &table.overwriting),
@@ -58,6 +61,8 @@ fn writes(table: &Writes) -> TokenStream {
         map("EXTENDED", &table.extended),
         map("ATTRIBUTES", &table.attributes),
         map("EXTENDED_BY_USERS", &table.extended_by_users),
+        array("COPIES", &quote!((&str, (&str, &str), &[&str])), copies),
+        list("NOT_DOCUMENTS", &table.not_documents),
         array("ECHOES", &quote!((&str, &str, &str)), echoes),
         structs::emit("UnseenInput", sections!(table: delete_only, unreadable)),
         pairs("DELETES", table.deletes.iter().map(|row| (&row.r#type, &row.effect))),

@@ -19,6 +19,8 @@ records! {
         extended: BTreeMap<CfnType, Vec<Path>>,
         attributes: BTreeMap<CfnType, Vec<Path>>,
         extended_by_users: BTreeMap<CfnType, Vec<Path>>,
+        copies: Vec<Copies>,
+        not_documents: Vec<Name>,
         echoes: Vec<Echo>,
         delete_only: Vec<DeleteOnly>,
         unreadable: Vec<Unreadable>,
@@ -26,6 +28,7 @@ records! {
         captures: Vec<Capture>,
         deletes: Vec<Delete>,
     }
+    Copies { r#type: CfnType, names: (Name, Name), filled: Vec<String> = default }
 }
 
 rows! {

@@ -24,6 +24,7 @@ use lifecycle::diagnostics::manual::Topic;
 use lifecycle::model::existence;
 use lifecycle::model::place::revealed;
 use lifecycle::model::requests::Failure;
+use lifecycle::model::row_paths::BUCKET_DOMAIN;
 use lifecycle::operations::advice;
 use lifecycle::state::checkpoint;
 use value::{Map, Urn, Value};
@@ -256,7 +257,7 @@ fn other_account(entry: &Entry, [owner, caller]: [&str; 2], pulumi: Pulumi<'_>) 
 
 /// The label after the last `s3` in a bucket's regional domain name, as in `logs.s3.eu-west-1.amazonaws.com`.
 fn bucket_region(outputs: &Map) -> Option<&str> {
-    let (_, rest) = outputs.get("regionalDomainName")?.unsecret().as_str()?.rsplit_once(".s3.")?;
+    let (_, rest) = outputs.get(BUCKET_DOMAIN.path)?.unsecret().as_str()?.rsplit_once(".s3.")?;
     rest.split('.').next()
 }
 

@@ -1,9 +1,10 @@
 //! Recognizes the resources that AWS creates by itself, from `data/aws-created.tsv` and from their surroundings.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::sync::LazyLock;
 
 use aws::DefaultNetwork;
+use lifecycle::model::row_paths::{self as paths, RowPath};
 use serde_json::Value as Json;
 
 use super::conditions::{self, matches};
@@ -113,6 +114,26 @@ fn by_model(found: &Found, model: &Json) -> Option<Kind> {
     rules.find(|(conditions, _)| conditions::hold(conditions, model, &tags)).map(|(_, kind)| *kind)
 }
 
+/// Returns the ids of the volumes and network interfaces that are deleted with an instance.
+fn instance_parts(model: &Json) -> Vec<&Json> {
+    let is_true = |value: &Json| value.as_bool() == Some(true);
+    let devices = select(model, paths::INSTANCE_DEVICE, paths::INSTANCE_DEVICE_IS_DELETED, is_true);
+    let is_deleted = |device: &Json| device.is_string() && devices.contains(&device);
+    let mut parts = select(model, paths::INSTANCE_VOLUME, paths::INSTANCE_VOLUME_DEVICE, is_deleted);
+    parts.extend(select(model, paths::INSTANCE_INTERFACE, paths::INSTANCE_INTERFACE_IS_DELETED, is_true));
+    parts
+}
+
+/// Returns the `wanted` value of each list entry whose `tested` value passes. Both paths lead through the same list.
+fn select(model: &Json, wanted: RowPath, tested: RowPath, passes: impl Fn(&Json) -> bool) -> Vec<&Json> {
+    let [Some((list, wanted)), Some((_, tested))] = [wanted, tested].map(|it| it.path.split_once("/*/")) else {
+        return Vec::new();
+    };
+    let entries = model[list].as_array().into_iter().flatten();
+    let entries = entries.filter(|entry| values_at(entry, tested).into_iter().any(&passes));
+    entries.flat_map(|entry| values_at(entry, wanted)).collect()
+}
+
 /// Knows the ids that other resources reveal as AWS's.
 pub(super) struct Recognizer<'a> {
     all: &'a [Record],
@@ -129,29 +150,14 @@ impl<'a> Recognizer<'a> {
             let mut add =
                 |values: Vec<&Json>, kind| ids.extend(values.into_iter().filter_map(scalar).map(|id| (id, kind)));
             match short(found.type_name()) {
-                "EC2::VPC" => add(values_at(&found.model(), "DefaultNetworkAcl"), Kind::VpcPart),
+                "EC2::VPC" => add(values_at(&found.model(), paths::VPC_NETWORK_ACL.path), Kind::VpcPart),
                 "EC2::VPCGatewayAttachment" => {
                     let model = found.model();
-                    if network.vpc.as_deref().is_some_and(|vpc| model["VpcId"] == vpc) {
-                        add(values_at(&model, "InternetGatewayId"), Kind::DefaultVpc);
+                    if network.vpc.as_deref().is_some_and(|vpc| model[paths::ATTACHMENT_VPC.path] == vpc) {
+                        add(values_at(&model, paths::ATTACHMENT_GATEWAY.path), Kind::DefaultVpc);
                     }
                 }
-                "EC2::Instance" => {
-                    let model = found.model();
-                    let with = |list, flag| {
-                        values_at(&model, list)
-                            .into_iter()
-                            .filter(move |it| it.pointer(flag) == Some(&Json::Bool(true)))
-                    };
-                    let devices: HashSet<_> = with("BlockDeviceMappings/*", "/Ebs/DeleteOnTermination")
-                        .filter_map(|it| it["DeviceName"].as_str())
-                        .collect();
-                    let volumes = values_at(&model, "Volumes/*").into_iter();
-                    let volumes = volumes.filter(|it| it["Device"].as_str().is_some_and(|it| devices.contains(it)));
-                    let interfaces =
-                        with("NetworkInterfaces/*", "/DeleteOnTermination").map(|it| &it["NetworkInterfaceId"]);
-                    add(volumes.map(|it| &it["VolumeId"]).chain(interfaces).collect(), Kind::InstancePart);
-                }
+                "EC2::Instance" => add(instance_parts(&found.model()), Kind::InstancePart),
                 _ => {}
             }
         }
@@ -166,32 +172,39 @@ impl<'a> Recognizer<'a> {
 
         known.or_else(|| by_model(found, model)).or_else(|| {
             let parent = || family.parents.first().map(|parent| self.all[*parent].found.model()).unwrap_or_default();
-            let property = |name: &str| model[name].as_str().unwrap_or_default();
-            let is_plain_rule = || property("IpProtocol") == "-1" && property("Description").is_empty();
+            let property = |it: RowPath| model[it.path].as_str().unwrap_or_default();
+            let is_plain_rule = |protocol, description| property(protocol) == "-1" && property(description).is_empty();
             let (kind, holds) = match name {
                 "EC2::VPCGatewayAttachment" => (
                     Kind::DefaultVpc,
-                    self.default_vpc == Some(property("VpcId")) && !property("InternetGatewayId").is_empty(),
+                    self.default_vpc == Some(property(paths::ATTACHMENT_VPC))
+                        && !property(paths::ATTACHMENT_GATEWAY).is_empty(),
                 ),
                 "EC2::Route" => {
-                    let is_default =
-                        by_id(property("GatewayId")).is_some() && by_id(property("RouteTableId")).is_some();
-                    (Kind::DefaultVpc, is_default && property("DestinationCidrBlock") == "0.0.0.0/0")
+                    let is_default = by_id(property(paths::ROUTE_GATEWAY)).is_some()
+                        && by_id(property(paths::ROUTE_TABLE)).is_some();
+                    (Kind::DefaultVpc, is_default && property(paths::ROUTE_DESTINATION) == "0.0.0.0/0")
                 }
-                "EC2::VPCCidrBlock" => (Kind::VpcPart, parent()["CidrBlock"] == property("CidrBlock")),
+                "EC2::VPCCidrBlock" => {
+                    (Kind::VpcPart, parent()[paths::VPC_RANGE.path] == property(paths::CIDR_BLOCK_RANGE))
+                }
                 // Beside other rules, it must be declared, or a new group would lack it.
-                "EC2::SecurityGroupEgress" if is_plain_rule() && property("CidrIp") == "0.0.0.0/0" => {
-                    (Kind::DefaultRule, values_at(&parent(), "SecurityGroupEgress/*").len() == 1)
+                "EC2::SecurityGroupEgress"
+                    if is_plain_rule(paths::EGRESS_PROTOCOL, paths::EGRESS_DESCRIPTION)
+                        && property(paths::EGRESS_RANGE) == "0.0.0.0/0" =>
+                {
+                    (Kind::DefaultRule, values_at(&parent(), paths::SECURITY_GROUP_EGRESS.path).len() == 1)
                 }
                 "EC2::SecurityGroupIngress"
-                    if is_plain_rule() && property("SourceSecurityGroupId") == property("GroupId") =>
+                    if is_plain_rule(paths::INGRESS_PROTOCOL, paths::INGRESS_DESCRIPTION)
+                        && property(paths::INGRESS_SOURCE) == property(paths::INGRESS_GROUP) =>
                 {
-                    (Kind::DefaultRule, parent()["GroupName"] == "default")
+                    (Kind::DefaultRule, parent()[paths::SECURITY_GROUP_NAME.path] == "default")
                 }
-                "Route53::RecordSet" if property("Type") == "NS" => {
+                "Route53::RecordSet" if property(paths::RECORD_TYPE) == "NS" => {
                     let zone = parent();
-                    let apex = zone["Name"].as_str().map(|it| it.trim_end_matches('.'));
-                    (Kind::ZonePart, apex == Some(property("Name").trim_end_matches('.')))
+                    let apex = zone[paths::ZONE_NAME.path].as_str().map(|it| it.trim_end_matches('.'));
+                    (Kind::ZonePart, apex == Some(property(paths::RECORD_NAME).trim_end_matches('.')))
                 }
                 _ => return None,
             };

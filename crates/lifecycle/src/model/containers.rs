@@ -2,6 +2,8 @@
 
 use metadata::view::Resource;
 
+use super::row_paths::REPOSITORY_EMPTY_ON_DELETE;
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Container {
     Bucket,
@@ -22,7 +24,7 @@ impl Container {
     pub const fn input(self) -> &'static str {
         match self {
             Self::Bucket => "forceDestroy",
-            Self::Repository => "emptyOnDelete",
+            Self::Repository => REPOSITORY_EMPTY_ON_DELETE.path,
         }
     }
 

@@ -16,6 +16,7 @@ pub(crate) mod rejected_entries;
 pub(crate) mod rejected_values;
 pub mod requests;
 pub mod resource_type;
+pub mod row_paths;
 pub mod shared_lists;
 pub mod status;
 pub(crate) mod substitutions;

@@ -11,44 +11,7 @@ use value::{Map, Value};
 
 use super::place::is_policy_name;
 use super::union;
-
-/// Inputs of AWS's types that the schemas leave untyped although they are maps or structures in which null is invalid.
-/// Programs rely on a null there being dropped.
-const NOT_DOCUMENTS: [&str; 33] = [
-    "additionalInfo",
-    "additionalParams",
-    "airflowConfigurationOptions",
-    "arguments",
-    "athenaProperties",
-    "attributes",
-    "backupOptions",
-    "cognitoEvents",
-    "connectionProperties",
-    "costFilters",
-    "customerMetadataProperties",
-    "defaultArguments",
-    "defaultRunProperties",
-    "environment",
-    "instanceAttributes",
-    "nonOverridableArguments",
-    "parameterNameValues",
-    "parameterValues",
-    "parameters",
-    "plannedBudgetLimits",
-    "principalTags",
-    "pythonProperties",
-    "requestModels",
-    "responseModels",
-    "responseParameters",
-    "responseTemplates",
-    "routeSettings",
-    "sparkProperties",
-    "stageVariables",
-    "statement",
-    "supportedLoginProviders",
-    "tags",
-    "taskParameters",
-];
+use super::writes::NOT_DOCUMENTS;
 
 /// Removes the nulls that mean "unset", also inside secrets. Emptied containers stay, to match stored inputs.
 pub(crate) fn remove_unset(resource: Resource, inputs: &mut Map) {

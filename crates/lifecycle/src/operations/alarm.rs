@@ -15,16 +15,18 @@ use value::{Map, Value};
 use super::{Lifecycle, advice};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::requests::{ChangeKind, DiffRequest, DiffResult};
+use crate::model::row_paths::{self, RowPath};
 use crate::model::shared_lists::{self, SharedList};
 use crate::state::stored::StoredState;
 use crate::state::stored::unaccepted::Unaccepted;
 use crate::step::DiffKind;
 
-/// An attachment is an entry on both of its ends: the type, and the list of its resources in a managed policy.
-const ATTACHABLE: [(&str, &str); 3] =
-    [("AWS::IAM::Group", "Groups"), ("AWS::IAM::Role", "Roles"), ("AWS::IAM::User", "Users")];
-const MANAGED_POLICY: &str = "AWS::IAM::ManagedPolicy";
-const ATTACHED: &str = "ManagedPolicyArns";
+/// An attachment is an entry on both of its ends.
+const ATTACHMENTS: [[RowPath; 2]; 3] = [
+    [row_paths::GROUP_POLICIES, row_paths::POLICY_GROUPS],
+    [row_paths::ROLE_POLICIES, row_paths::POLICY_ROLES],
+    [row_paths::USER_POLICIES, row_paths::POLICY_USERS],
+];
 
 impl Lifecycle<'_> {
     /// The note for a refresh that has read `live`. `program` is the engine's copy of the inputs, because the state's
@@ -111,13 +113,9 @@ impl Lifecycle<'_> {
         }
 
         // Only the program's attachments count, because a read also has those that someone has added.
-        let find = |cfn_type, path| shared_lists::of(cfn_type).find(|list| list.path == path);
-        for (attachable, names) in ATTACHABLE {
-            let (own, other) = match cfn_type {
-                MANAGED_POLICY => (find(MANAGED_POLICY, names), find(attachable, ATTACHED)),
-                _ if cfn_type == attachable => (find(attachable, ATTACHED), find(MANAGED_POLICY, names)),
-                _ => continue,
-            };
+        let find = |end: RowPath| shared_lists::of(end.cfn_type).find(|list| list.path == end.path);
+        let directions = ATTACHMENTS.into_iter().flat_map(|[one, other]| [[one, other], [other, one]]);
+        for [own, other] in directions.filter(|[own, _]| own.cfn_type == cfn_type).map(|ends| ends.map(find)) {
             let Some((owners, other)) = own.and_then(|own| own.entries(program)).zip(other) else { continue };
             owners.iter().for_each(|owner| announce(other, Some(owner), &id.into()));
         }

@@ -21,6 +21,7 @@ use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
 use crate::model::requests::ChangeKind;
 use crate::model::resource_type::ResourceType;
+use crate::model::row_paths::REPOSITORY_POLICY;
 use crate::model::watched::{self, Kind, Row};
 
 /// It has no `Debug`, because the old value may be an unmarked secret.
@@ -148,10 +149,10 @@ impl Search<'_> {
     }
 
     fn significant<'v>(&self, value: &'v Value, path: &str) -> Option<Cow<'v, Value>> {
-        match (self.cfn_type, path) {
-            ("AWS::ECR::Repository", "repositoryPolicyText") => without_lambda(value).map(Cow::Owned),
-            _ => Some(Cow::Borrowed(value)).filter(|value| !is_blank(value)),
+        if self.cfn_type == REPOSITORY_POLICY.cfn_type && path == REPOSITORY_POLICY.path {
+            return without_lambda(value).map(Cow::Owned);
         }
+        Some(Cow::Borrowed(value)).filter(|value| !is_blank(value))
     }
 }
 

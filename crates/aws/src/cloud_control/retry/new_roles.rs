@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use lifecycle::model::row_paths::POLICY_ROLES;
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
@@ -27,7 +28,8 @@ impl NewRoles {
         let Some(kind) = type_name.strip_prefix("AWS::IAM::") else {
             return;
         };
-        let attached = desired.get("Roles").and_then(Json::as_array).into_iter().flatten().filter_map(Json::as_str);
+        let attached =
+            desired.get(POLICY_ROLES.path).and_then(Json::as_array).into_iter().flatten().filter_map(Json::as_str);
         let names = identifier.split('|').chain(attached).filter_map(|name| name.rsplit('/').next());
         let now = Instant::now();
         let mut changes = self.changes();

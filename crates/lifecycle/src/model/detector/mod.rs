@@ -18,6 +18,7 @@ mod prose;
 use std::net::IpAddr;
 
 use crate::model::place::{Object, Place, Shape};
+use crate::model::row_paths::PARAMETER_TYPE;
 use metadata::view::Type;
 use value::{Map, Value};
 
@@ -96,9 +97,9 @@ impl Detector<'_> {
     ) {
         // A lookup can find a `SecureString`, although no create makes one.
         let is_secure = |(key, it): (&String, &Value)| {
-            key.eq_ignore_ascii_case("type") && it.unsecret().as_str() == Some("SecureString")
+            key.eq_ignore_ascii_case(PARAMETER_TYPE.path) && it.unsecret().as_str() == Some("SecureString")
         };
-        let is_parameter = self.owners.contains(&"AWS::SSM::Parameter") && !members.iter().any(is_secure);
+        let is_parameter = self.owners.contains(&PARAMETER_TYPE.cfn_type) && !members.iter().any(is_secure);
         let search = Search { owners: self.owners, is_public: self.is_public, is_known, is_parameter };
         search.members(members, Shape::Declared(object), Context::Typed, self.owners, selects);
     }

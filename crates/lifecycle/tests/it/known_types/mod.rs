@@ -56,6 +56,7 @@ mod side_effects;
 mod substitutions;
 mod survivors;
 mod swapped;
+mod table_paths;
 mod tables;
 mod tags_only;
 mod transforms;

@@ -8,24 +8,7 @@ use value::{Map, Value};
 
 use super::values::repeats;
 use crate::compare::encodings::{are_encodings, encodes};
-
-const LISTENER: &str = "AWS::ElasticLoadBalancingV2::Listener";
-const LISTENER_RULE: &str = "AWS::ElasticLoadBalancingV2::ListenerRule";
-
-/// Two properties, by SDK name, of which a read has both if a write had one.
-struct Pair {
-    cfn_types: &'static [&'static str],
-    names: [&'static str; 2],
-    /// The values that AWS adds to the copy, other than empty ones, false and zero.
-    filled: &'static [&'static str],
-}
-
-const PAIRS: [Pair; 3] = [
-    // The only target group gets the weight 1.
-    Pair { cfn_types: &[LISTENER, LISTENER_RULE], names: ["targetGroupArn", "forwardConfig"], filled: &["1"] },
-    Pair { cfn_types: &[LISTENER_RULE], names: ["values", "hostHeaderConfig"], filled: &[] },
-    Pair { cfn_types: &[LISTENER_RULE], names: ["values", "pathPatternConfig"], filled: &[] },
-];
+use crate::model::writes::COPIES;
 
 /// Whether the property `name` of `live` is AWS's copy of a sibling that `patched` keeps.
 pub(super) fn is_copy_of_kept(cfn_type: &str, name: &str, live: &Map, patched: &Map) -> bool {
@@ -60,9 +43,9 @@ pub(super) fn loses_only_encodings(live: &Value, sent: &Value) -> bool {
 }
 
 fn is_listed_copy(cfn_type: &str, [one, other]: [&str; 2], copy: &Value, original: &Value) -> bool {
-    let is_pair = |pair: &&Pair| pair.names == [one, other] || pair.names == [other, one];
-    PAIRS.iter().filter(is_pair).filter(|pair| pair.cfn_types.contains(&cfn_type)).any(|pair| {
-        let filled: Vec<Value> = pair.filled.iter().map(|text| Value::from(*text)).collect();
+    let is_pair = |names| names == (one, other) || names == (other, one);
+    COPIES.iter().filter(|(name, names, _)| *name == cfn_type && is_pair(*names)).any(|(.., filled)| {
+        let filled: Vec<Value> = filled.iter().map(|text| Value::from(*text)).collect();
         repeats(copy, filled.iter().chain([original]))
     })
 }
@@ -73,12 +56,10 @@ mod tests {
 
     #[test]
     fn every_pair_names_two_properties_of_one_object() {
-        for Pair { cfn_types, names, .. } in PAIRS {
-            for cfn_type in cfn_types {
-                let resource = generated::resource_by_cfn(cfn_type).unwrap_or_else(|| unreachable!("{cfn_type}"));
-                let mut objects = resource.object_types().iter().map(|object| object.properties());
-                assert!(objects.any(|it| names.iter().all(|name| it.get(name).is_some())), "{cfn_type} {names:?}");
-            }
+        for (cfn_type, (one, other), _) in COPIES {
+            let resource = generated::resource_by_cfn(cfn_type).unwrap_or_else(|| unreachable!("{cfn_type}"));
+            let mut objects = resource.object_types().iter().map(|object| object.properties());
+            assert!(objects.any(|it| it.get(one).is_some() && it.get(other).is_some()), "{cfn_type} {one} {other}");
         }
     }
 }
