@@ -93,6 +93,10 @@ impl Driver {
     pub fn normalized(&self, model: &Json) -> Json {
         let visible = without(model, self.resource, self.resource.write_only());
         let mut model = without(&visible, self.resource, self.resource.read_only());
+        // Updates omit unchanged headers, which AWS keeps and the fake cloud does not.
+        if let Some(members) = model.as_object_mut().filter(|_| self.resource.cfn_type() == "AWS::Amplify::App") {
+            members.remove("CustomHeaders");
+        }
         let unordered: BTreeSet<String> = self.resource.unordered().iter().map(str::to_owned).collect();
         normalize_object(&mut model, self.resource.properties(), "", &unordered);
         model
