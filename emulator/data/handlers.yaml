@@ -210,8 +210,7 @@ AWS::AutoScaling::ScalingPolicy:
     evidence: seen
   - paths: [/MetricAggregationType]
     when: [{ path: /PolicyType, is: SimpleScaling }]
-    changed: [/PolicyType]
-    then: { reject: { on: update } }
+    then: { reject: {} }
     source: go-to-k/cdkd#9105
     evidence: seen
 
@@ -594,7 +593,7 @@ AWS::DMS::Endpoint:
     evidence: seen
 
 AWS::DocDB::DBCluster:
-  - paths: [/MasterUserPassword]
+  - paths: [/MasterUserPassword, /RotateMasterUserPassword]
     then: keep
     always: true
     source: DocumentDB API reference, ModifyDBCluster
@@ -653,6 +652,24 @@ AWS::EC2::CapacityReservation:
     evidence: seen
 
 AWS::EC2::NetworkInterface:
+  - paths: [/Ipv4PrefixCount]
+    matching: ^0$
+    when: [{ path: /Ipv4Prefixes/*, present: true }]
+    then: { reject: { on: create, message: A count cannot be specified beside its list } }
+    source: EC2 API reference, CreateNetworkInterface
+    evidence: inferred
+  - paths: [/Ipv6PrefixCount]
+    matching: ^0$
+    when: [{ path: /Ipv6Prefixes/*, present: true }]
+    then: { reject: { on: create, message: A count cannot be specified beside its list } }
+    source: EC2 API reference, CreateNetworkInterface
+    evidence: inferred
+  - paths: [/Ipv6AddressCount]
+    matching: ^0$
+    when: [{ path: /Ipv6Addresses/*, present: true }]
+    then: { reject: { on: create, message: A count cannot be specified beside its list } }
+    source: EC2 API reference, CreateNetworkInterface
+    evidence: inferred
   # AWS objects to the secondary addresses that it has assigned. The emulator assigns none, so it rejects any list.
   - paths: [/PrivateIpAddresses]
     when: [{ path: /SecondaryPrivateIpAddressCount, present: true }]
