@@ -18,7 +18,7 @@ fn sandbox(example: &str, cloud: &Cloud) -> Sandbox {
 }
 
 fn run_yaml(example: &str) -> Json {
-    let cloud = Cloud::start().unwrap();
+    let cloud = Cloud::realistic().unwrap();
     let sandbox = sandbox(example, &cloud);
     sandbox.succeed(&["up", "--yes"]).unwrap();
     assert_settled(&sandbox);
@@ -29,7 +29,7 @@ fn run_yaml(example: &str) -> Json {
 
 /// Runs an Automation API program as `examples/README.md` describes, with the provider first on PATH.
 fn run_inline(example: &str, files: &[&str], install: &str, start: &str) -> Json {
-    let cloud = Cloud::start().unwrap();
+    let cloud = Cloud::realistic().unwrap();
     let sandbox = sandbox(example, &cloud);
     for file in files {
         std::fs::copy(repository().join("examples").join(example).join(file), sandbox.program().join(file)).unwrap();
@@ -105,7 +105,7 @@ mod slow {
 
     #[test]
     fn instance_example_deploys_updates_and_destroys() {
-        let cloud = Cloud::start().unwrap();
+        let cloud = Cloud::realistic().unwrap();
         let sandbox = sandbox("instance", &cloud);
         sandbox.succeed(&["up", "--yes"]).unwrap();
         let created = stack_outputs(&sandbox);
@@ -122,7 +122,7 @@ mod slow {
     /// Other tests read the checkpoint, which is faster.
     #[test]
     fn harness_exports_what_the_cli_does() {
-        let cloud = Cloud::start().unwrap();
+        let cloud = Cloud::realistic().unwrap();
         let sandbox = sandbox("network", &cloud).with_cli();
         sandbox.up().unwrap();
         let exported: Json = serde_json::from_str(&sandbox.succeed(&["stack", "export"]).unwrap().out).unwrap();

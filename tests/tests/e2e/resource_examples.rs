@@ -217,7 +217,7 @@ mod slow {
     #[test]
     fn examples_deploy_and_accept_their_edits_without_warnings() {
         let mut examples = examples();
-        let cloud = Cloud::start().unwrap();
+        let cloud = Cloud::realistic().unwrap();
         let mut sandbox = Sandbox::of_text(&merge(&examples).to_string(), cloud.url()).unwrap();
         for project in examples.iter().filter_map(|example| example.project.as_ref()) {
             let mut copy = Command::new("cp");

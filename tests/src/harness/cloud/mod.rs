@@ -112,6 +112,12 @@ impl Cloud {
         Self::start_binary(&binaries::built("cloudcontrol-emulator")?, &flags)
     }
 
+    /// Like [`Cloud::start`], with the models and handler rules of the realistic profile, but not its delays and limits.
+    pub fn realistic() -> Result<Self> {
+        let flags = ["--profile", "realistic", "--time-scale", "0", "--throttle", "off", "--seed", "1"];
+        Self::start_binary(&binaries::built("cloudcontrol-emulator")?, &flags)
+    }
+
     /// Like [`Cloud::start`], with additional resource schemas.
     pub fn with_schemas(path: &Path) -> Result<Self> {
         let flags = ["--profile", "test", "--seed", "1", "--schemas", "embedded", "--schemas", &path.to_string_lossy()];
