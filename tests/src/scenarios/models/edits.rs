@@ -39,6 +39,7 @@ pub(super) fn candidates(resource: Resource, inputs: &Map, maximal: &Map, change
     let applies = |node: &Node<'_>| node.change() == change && !node.place.name.is_some_and(blocks_deletion);
     let present = properties(resource, inputs).flat_map(Node::descendants).filter(applies);
     let absent = properties(resource, maximal).filter(|node| node.path.get_in(inputs).is_none()).filter(applies);
+    let present = present.filter(|node| !is_edit_ineffective(resource, &node.path.to_string()));
     let mut edits: Vec<Edit> = present.filter_map(Node::varied).collect();
     for Node { path, value, place } in absent {
         // A generated value is often the default, and setting a default replaces nothing.
@@ -65,6 +66,37 @@ fn is_restore_source(resource: Resource, name: &str) -> bool {
         "useLatestRestorableTime",
     ];
     resource.cfn_type() == "AWS::RDS::DBInstance" && INPUTS.contains(&name)
+}
+
+/// Whether AWS's handler would not apply an edit of an existing value as it is written.
+fn is_edit_ineffective(resource: Resource, path: &str) -> bool {
+    const PREFIXES: &[(&str, &str)] = &[
+        // The program's copies in `verificationMessageTemplate` win.
+        ("AWS::Cognito::UserPool", "emailVerification"),
+        ("AWS::Cognito::UserPool", "smsVerificationMessage"),
+        // A rotation is rejected beside the program's key.
+        ("AWS::DocDB::DBCluster", "rotateMasterUserPassword"),
+        // The handlers only add to these lists, so an edited entry stays beside the new one.
+        ("AWS::ApplicationInsights::Application", "componentMonitoringSettings["),
+        ("AWS::Cassandra::Table", "replicaSpecifications["),
+        ("AWS::CloudFormation::StackSet", "stackInstancesGroup["),
+        ("AWS::EC2::LaunchTemplate", "tagSpecifications["),
+        ("AWS::ElasticBeanstalk::Environment", "optionSettings["),
+        ("AWS::GameLift::GameServerGroup", "vpcSubnets["),
+        ("AWS::Lex::Bot", "testBotAliasTags["),
+        ("AWS::Lightsail::Database", "relationalDatabaseParameters["),
+        ("AWS::NetworkFirewall::Firewall", "natGatewayCreateMappings["),
+        ("AWS::OSIS::Pipeline", "vpcOptions.securityGroupIds["),
+        ("AWS::OSIS::Pipeline", "vpcOptions.subnetIds["),
+        ("AWS::RAM::ResourceShare", "permissionArns["),
+        ("AWS::RAM::ResourceShare", "permissionTemplateParameters["),
+        ("AWS::RAM::ResourceShare", "principals["),
+        ("AWS::RAM::ResourceShare", "resourceArns["),
+        ("AWS::RAM::ResourceShare", "sources["),
+        ("AWS::RedshiftServerless::Workgroup", "configParameters["),
+        ("AWS::Synthetics::Canary", "visualReferences["),
+    ];
+    PREFIXES.iter().any(|(type_name, prefix)| resource.cfn_type() == *type_name && path.starts_with(prefix))
 }
 
 pub(super) fn one_per_property(edits: &[Edit]) -> Vec<Edit> {

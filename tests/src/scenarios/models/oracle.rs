@@ -34,16 +34,36 @@ pub fn ensure_applied(resource: Resource, program: &Program, live: &Map, write: 
     Ok(())
 }
 
-/// Properties in which the emulator's reads replace an empty list of the stored model.
-const ECHOED: [(&str, &str); 2] =
-    [("AWS::Connect::User", "voiceEnhancementConfigs"), ("AWS::ElasticLoadBalancingV2::ListenerRule", "conditions")];
+/// Values that the emulator's reads add to the stored model, or put in place of an empty list or a count of 0.
+const ECHOED: &[(&str, &[&str])] = &[
+    ("AWS::CloudFront::Distribution", &["distributionConfig", "viewerCertificate", "sslSupportMethod"]),
+    ("AWS::Connect::User", &["voiceEnhancementConfigs"]),
+    ("AWS::EC2::NetworkInterface", &["ipv4PrefixCount"]),
+    ("AWS::EC2::NetworkInterface", &["ipv6AddressCount"]),
+    ("AWS::EC2::NetworkInterface", &["ipv6PrefixCount"]),
+    ("AWS::ElasticLoadBalancingV2::ListenerRule", &["conditions"]),
+    ("AWS::VpcLattice::ServiceNetworkVpcAssociation", &["dnsOptions", "privateDnsSpecifiedDomains"]),
+];
+
+fn without_echoed(resource: Resource, model: &Map) -> Map {
+    let mut model = model.clone();
+    let paths = ECHOED.iter().filter(|(type_name, _)| *type_name == resource.cfn_type());
+    for (name, parents) in paths.filter_map(|(_, path)| path.split_last()) {
+        if let Some(parent) = parents.iter().try_fold(&mut model, |parent, step| parent.get_mut(*step)?.as_object_mut())
+        {
+            parent.remove(*name);
+        }
+    }
+    model
+}
 
 /// Checks that `outputs` has every property of `live` without a write-only part, if the type can be read.
 pub fn ensure_reported(resource: Resource, outputs: &Map, live: &Map) -> Result<()> {
     if resource.handler(Operation::Read).is_none() {
         return Ok(());
     }
-    for (name, expected) in live.iter().filter(|(name, _)| !ECHOED.contains(&(resource.cfn_type(), name.as_str()))) {
+    let (outputs, live) = (without_echoed(resource, outputs), without_echoed(resource, live));
+    for (name, expected) in &live {
         let place = Object::of(resource).member(name).1;
         let is_equal = |output| equal_ignoring_secrets(&place.visible(output), &place.visible(expected));
         ensure!(
