@@ -1374,6 +1374,7 @@ accepted:
 #   entry:      instead of all those conditions: the paths are top-level lists or maps, and only the entries with these values
 #               go. A map's entry has a `Key` and a `Value`. Such entries are `not-imported` too.
 #   key:        the property by which the program lists such an entry, if it is not `Key`.
+#   items:      the entries go only if the program lists entries with all of these keys.
 #   value:      the row applies only to exactly this JSON value.
 #   not-imported: the inputs of an import omit the paths too, so that the printed program can be updated.
 excluded:
