@@ -57,6 +57,7 @@ fn run() -> Result<(), Box<dyn Error>> {
         // `src` changes when `make generate` first runs. Watching a missing file would rerun this script on every build.
         ["src", "../cf-schemas", "../crates/cfn", "../codegen", "../crates/lowering", "../crates/metadata"]
             .into_iter()
+            .chain(["../crates/semantics"])
             .for_each(watch);
         println!("cargo::rerun-if-env-changed=PLUGIN_DOWNLOAD_URL");
         generate(&package.join(".."), &out_dir)?
