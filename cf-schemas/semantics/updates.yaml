@@ -624,7 +624,7 @@ removed:
   - type: AWS::Events::EventBus
     paths: [Policy]
     fails: true
-    advice: delete the policy with `aws events remove-permission --remove-all-permissions`
+    advice: delete each of its statements with `aws events remove-permission --statement-id`
     source: https://github.com/go-to-k/cdkd/issues/8040
     evidence: seen
   - type: AWS::GameLift::GameServerGroup

@@ -4,21 +4,22 @@ use value::{Map, PropertyPath};
 
 use super::sides::Sides;
 use super::{Lifecycle, advice};
-use crate::change::kept::{self, Edit, Effect, KEPT_VALUE_RULE, Kept};
+use crate::change::kept::{Edit, Effect, KEPT_VALUE_RULE, Kept};
 use crate::change::plan::Plan;
 use crate::model::requests::{Code, Failure, UpdateRequest};
 use crate::state::checkpoint;
 use crate::state::stored::Creation;
 
 #[derive(Default)]
-pub(super) struct Removed {
+pub(super) struct Removed<'a> {
+    edit: Option<Edit<'a>>,
     kept: Vec<Kept>,
     superseded: Vec<PropertyPath>,
     /// The engine repeats the update only because [`Self::fail_once`] has failed it, so no write is unfinished.
     pub(super) has_failed_once: bool,
 }
 
-impl Removed {
+impl<'a> Removed<'a> {
     /// # Errors
     ///
     /// The stop of the plan. It belongs to Update, which a preview calls too, because Diff cannot know whether
@@ -26,7 +27,7 @@ impl Removed {
     pub(super) fn of(
         lifecycle: Lifecycle<'_>,
         request: &UpdateRequest,
-        sides: &Sides<'_>,
+        sides: &'a Sides<'_>,
         plan: &Plan,
     ) -> Result<Self, Failure> {
         let Some(olds) = sides.recorded().inputs.filter(|_| plan.replaces.is_empty()) else {
@@ -56,7 +57,7 @@ impl Removed {
         let earlier =
             request.old_inputs.as_ref().filter(|_| plan.is_empty()).map(|olds| Edit { olds, ..edit }.kept(outputs));
         let has_failed_once = earlier.iter().flatten().any(|kept| matches!(kept.effect, Effect::Lasts { .. }));
-        Ok(Self { kept, superseded: edit.superseded(), has_failed_once })
+        Ok(Self { edit: Some(edit), kept, superseded: edit.superseded(), has_failed_once })
     }
 
     pub(super) fn warnings(&self, is_preview: bool) -> Vec<String> {
@@ -71,7 +72,8 @@ impl Removed {
 
     /// Stores the outputs of a successful update with an error, if a removed value lasts until someone runs a command.
     pub(super) fn fail_once(&self, id: &str, outputs: Map) -> Result<Map, Failure> {
-        let remaining = self.kept.iter().filter(|kept| !kept.is_readable || kept::shows(&outputs, &kept.path));
+        let is_read = |kept: &Kept| self.edit.is_some_and(|edit| edit.remains(&outputs, &kept.path));
+        let remaining = self.kept.iter().filter(|kept| !kept.is_readable || is_read(kept));
         let Some(message) = advice::kept::lasting(remaining) else { return Ok(outputs) };
         let inputs = checkpoint::inputs(&outputs).cloned().unwrap_or_default();
         Err(Failure::InitFailed { id: id.to_owned(), properties: outputs, inputs, message })

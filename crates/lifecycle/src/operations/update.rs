@@ -163,7 +163,7 @@ struct Updater<'a, T> {
     plan: Plan,
     /// The sides of the plan.
     sides: &'a Sides<'a>,
-    removed: &'a Removed,
+    removed: &'a Removed<'a>,
     name: Option<NameOrigin>,
     calls: Calls<'a>,
     cloud: T,

@@ -14,6 +14,7 @@ mod dropped;
 mod references;
 
 use std::cell::LazyCell;
+use std::collections::HashSet;
 
 use metadata::view::Property;
 use semantics::kept_values;
@@ -24,7 +25,7 @@ use crate::compare::arn::{is_key_alias, may_be_alias_of};
 use crate::compare::{hints, is_default, is_equal};
 use crate::model::place::{Object, lookup};
 use crate::model::resource_type::ResourceType;
-use crate::model::shared_lists;
+use crate::model::shared_lists::{self, SharedList};
 use crate::model::updates::{self, GRANTING, REMOVED, SUPERSEDED};
 use crate::state::is_empty;
 use crate::state::reads::value_at;
@@ -99,7 +100,7 @@ impl<'a> Edit<'a> {
             let Some(pattern) = pattern.filter(|pattern| kept_values::lists(resource.cfn_type(), pattern)) else {
                 continue;
             };
-            if !is_empty(old.unsecret()) && !is_default(old, place, property) && shows(outputs, &path) {
+            if !is_empty(old.unsecret()) && !is_default(old, place, property) && self.remains(outputs, &path) {
                 let effect = effect(&pattern, old, place, true);
                 kept.push(Kept { path, effect, is_partial: false, is_certain: true, is_readable: true });
             }
@@ -118,10 +119,7 @@ impl<'a> Edit<'a> {
     pub(crate) fn still_in_use(self, before: &Map, after: &Map) -> Vec<PropertyPath> {
         let named = LazyCell::new(|| Named::of(self.olds, self.news));
         // The item of a shared list may be there for another resource.
-        let is_shared = |name: &str| {
-            let cfn_name = self.resource_type.properties().get(name).map(Property::cfn_name);
-            shared_lists::of(self.resource_type.cfn_type()).any(|list| list.path.split('/').next() == cfn_name)
-        };
+        let is_shared = |name: &str| self.shared_list(name).is_some();
         let mut paths = Vec::new();
         for group in self.dropped().chunk_by(|one, other| top(&one.path) == top(&other.path)) {
             let Some(name) = group.first().and_then(|it| top(&it.path)).filter(|it| !is_shared(it)) else { continue };
@@ -137,6 +135,24 @@ impl<'a> Edit<'a> {
         }
         paths.dedup();
         paths
+    }
+
+    /// Whether a read has a value at the path of a removed input. In a shared list, only the program's items count.
+    pub(crate) fn remains(self, read: &Map, path: &PropertyPath) -> bool {
+        let list = top(path).and_then(|name| self.shared_list(name));
+        match list.and_then(|list| Some((list.keys(list.entries(self.olds)?), list.keys(list.entries(read)?)))) {
+            Some((olds, live)) => {
+                let live: HashSet<_> = live.iter().map(|key| key.id()).collect();
+                olds.iter().any(|key| live.contains(key.id()))
+            }
+            None => value_at(read, path).is_some_and(|value| !is_empty(value.unsecret())),
+        }
+    }
+
+    /// The shared list in the top-level input.
+    fn shared_list(self, name: &str) -> Option<&'static SharedList> {
+        let cfn_name = self.resource_type.properties().get(name).map(Property::cfn_name);
+        shared_lists::of(self.resource_type.cfn_type()).find(|list| list.path.split('/').next() == cfn_name)
     }
 
     /// The removed inputs whose place the same edit gives to another.
@@ -173,11 +189,6 @@ impl<'a> Edit<'a> {
         dropped.retain(|it| !it.pattern.as_ref().is_some_and(|pattern| self.is_superseded(pattern)));
         dropped
     }
-}
-
-/// Whether a read has a value at the path.
-pub(crate) fn shows(read: &Map, path: &PropertyPath) -> bool {
-    value_at(read, path).is_some_and(|value| !is_empty(value.unsecret()))
 }
 
 fn top(path: &PropertyPath) -> Option<&str> {

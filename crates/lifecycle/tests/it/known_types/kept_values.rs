@@ -303,12 +303,25 @@ async fn access_that_no_value_ends_fails_once() {
                 matches!(&result, Err(Failure::InitFailed { message, .. }) if message.contains(command)),
                 "{result:?}"
             );
-            assert_eq!(deployment.warnings(), "");
+            assert!(!deployment.warnings().contains(command), "{}", deployment.warnings());
 
             deployment.next_run().update(&removed).await.unwrap();
             assert_eq!(deployment.cloud.patches().len(), 0, "{token} {history:?}");
         }
     }
+}
+
+#[tokio::test]
+async fn the_statements_of_others_are_not_the_removed_policy() {
+    let statement = |id: &&str| json!({"Sid": id, "Effect": "Allow", "Principal": "*", "Action": "events:PutEvents"});
+    let bus =
+        |ids: &[&str]| json!({"Name": "orders", "Policy": {"Statement": Json::from_iter(ids.iter().map(statement))}});
+    let (mut deployment, removed) =
+        keeping(History::Created, "events:EventBus", &bus(&["own"]), &json!({"Policy": null})).await;
+    deployment.aws().dictated = None;
+    deployment.refresh_to(&bus(&["own", "separate"])).await;
+    deployment.up(&removed).await;
+    assert_eq!(deployment.model(), bus(&["separate"]));
 }
 
 #[tokio::test]
