@@ -73,7 +73,7 @@ impl Driver {
     pub fn try_update(&self, record: &Record, news: &Map, ignore_changes: &[&str]) -> Result<Record, Failure> {
         let mut record = record.clone();
         record.ignore_changes = ignore_changes.iter().map(|path| (*path).to_owned()).collect();
-        run(record.update(news, &self.cloud))?;
+        run(record.update_past_kept_values(news, &self.cloud))?;
         Ok(record)
     }
 

@@ -1,5 +1,6 @@
 //! Calls [`Lifecycle`] as the RPCs do: with the type's schema, and with a run that links Check to what follows it.
 
+use std::cell::Cell;
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock, Mutex};
 
@@ -26,6 +27,8 @@ use super::values::urn;
 thread_local! {
     /// Each test has a thread of its own, and stands for one run.
     static RUN: &'static TestRun = Box::leak(Box::default());
+    /// Whether the stack's `ignoreRules` has every rule.
+    pub static IGNORES_RULES: Cell<bool> = const { Cell::new(false) };
 }
 
 static SCHEMAS: LazyLock<TestSchemas> = LazyLock::new(TestSchemas::default);
@@ -44,7 +47,7 @@ impl Records for TestRun {
     }
 
     fn ignores_rule(&self, _: &str, _: &value::Urn) -> bool {
-        false
+        IGNORES_RULES.get()
     }
 
     fn is_deployment(&self) -> bool {

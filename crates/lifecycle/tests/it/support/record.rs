@@ -91,6 +91,18 @@ impl Record {
         Ok(())
     }
 
+    /// Like [`Self::update`], but takes the printed step of an error about a removed value that AWS keeps.
+    pub async fn update_past_kept_values(&mut self, news: &Map, cloud: &FakeCloud) -> Result<(), Failure> {
+        let (writes, mut result) = (cloud.patches().len(), self.update(news, cloud).await);
+        let says = |result: &Result<(), Failure>, part| result.as_ref().is_err_and(|it| it.to_string().contains(part));
+        if says(&result, "to `ignoreRules`") && cloud.patches().len() == writes {
+            calls::IGNORES_RULES.set(true);
+            result = self.update(news, cloud).await;
+            calls::IGNORES_RULES.set(false);
+        }
+        if says(&result, "The next `pulumi up` succeeds") { self.update(news, cloud).await } else { result }
+    }
+
     /// Returns the outputs of an update's preview.
     pub async fn preview(&self, news: &Map, cloud: &FakeCloud) -> Result<Map, Failure> {
         calls::update(self.resource_type, UpdateRequest { preview: true, ..self.request(news) }, cloud).await

@@ -130,7 +130,7 @@ impl Subject {
             made_by_update: failure.cloned(),
             ..Script::default()
         });
-        let is_ok = scene.record.update(inputs, &cloud).await.is_ok();
+        let is_ok = scene.record.update_past_kept_values(inputs, &cloud).await.is_ok();
         scene.model = cloud.model();
         let operations = cloud.patches().iter().flat_map(|patch| patch.as_array().unwrap().clone()).collect();
         Run {
