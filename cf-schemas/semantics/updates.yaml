@@ -1371,6 +1371,7 @@ accepted:
 #   only:       `removal`: one of those must be removed.
 #   except-tags: the row does not apply to an update that sends nothing but tags.
 #   even-if-set: the paths also go if the program sets them, unless the update changes them. The handler must keep them.
+#   reset:      the JSON value to send instead of removing the paths, because AWS would keep them.
 #   entry:      instead of all those conditions: the paths are top-level lists or maps, and only the entries with these values
 #               go. A map's entry has a `Key` and a `Value`. Such entries are `not-imported` too.
 #   key:        the property by which the program lists such an entry, if it is not `Key`.
@@ -1566,6 +1567,7 @@ excluded:
   - type: AWS::Cognito::UserPoolClient
     paths: [TokenValidityUnits/AccessToken]
     if-changed: [AccessTokenValidity]
+    reset: '"hours"'
     source: https://github.com/go-to-k/cdkd/issues/9715
     evidence: inferred
   - type: AWS::Cognito::UserPoolClient
@@ -1576,6 +1578,7 @@ excluded:
   - type: AWS::Cognito::UserPoolClient
     paths: [TokenValidityUnits/IdToken]
     if-changed: [IdTokenValidity]
+    reset: '"hours"'
     source: https://github.com/go-to-k/cdkd/issues/9715
     evidence: inferred
   - type: AWS::Cognito::UserPoolClient
@@ -1586,6 +1589,7 @@ excluded:
   - type: AWS::Cognito::UserPoolClient
     paths: [TokenValidityUnits/RefreshToken]
     if-changed: [RefreshTokenValidity]
+    reset: '"days"'
     source: https://github.com/go-to-k/cdkd/issues/9715
     evidence: inferred
   - type: AWS::Cognito::UserPoolClient

@@ -80,6 +80,7 @@ rows! {
         only: Vec<Only> = default,
         except_tags: bool = default,
         even_if_set: bool = default,
+        reset: Option<String>,
         entry: BTreeMap<Member, String> = default,
         key: Option<Member>,
         items: Vec<String> = default,

@@ -252,6 +252,11 @@ impl Repair<'_> {
                 let Some(json) = members.get(cfn_name).filter(|json| row.selects(json)) else { continue };
                 if row.even_if_set && site.live.and_then(|live| live.get(cfn_name)) == Some(json) {
                     self.remove(site, members, cfn_name);
+                } else if let Some(reset) = row.reset.and_then(|text| text.parse::<Json>().ok()) {
+                    if !written.all.contains(cfn_name) {
+                        self.patch.put(&child(&site.pointer, cfn_name), reset.clone(), self.model);
+                        members.insert(cfn_name.to_owned(), reset);
+                    }
                 } else {
                     self.remove_unwritten(object, site, members, cfn_name, &written);
                 }

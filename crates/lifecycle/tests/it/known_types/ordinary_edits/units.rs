@@ -48,7 +48,7 @@ async fn other_edits_keep_the_pair() {
 #[tokio::test]
 async fn lifetime_without_a_unit_is_in_the_default_unit() {
     let client = case("cognito:UserPoolClient", json!({"AccessTokenValidity": 1})).drifted(access(60, "minutes"));
-    client.sends(json!({"AccessTokenValidity": 12}), json!({"TokenValidityUnits": {"AccessToken": null}})).await;
+    client.sends(json!({"AccessTokenValidity": 12}), json!({"TokenValidityUnits": {"AccessToken": "hours"}})).await;
 }
 
 #[tokio::test]
