@@ -624,7 +624,7 @@ removed:
   - type: AWS::Events::EventBus
     paths: [Policy]
     fails: true
-    advice: delete each of its statements with `aws events remove-permission --statement-id`
+    advice: delete each of its statements with `aws events remove-permission --event-bus-name NAME --statement-id SID`
     source: https://github.com/go-to-k/cdkd/issues/8040
     evidence: seen
   - type: AWS::GameLift::GameServerGroup
@@ -699,7 +699,7 @@ removed:
     paths: [ResourceArns]
     entries: true
     fails: true
-    advice: end the sharing with `aws ram disassociate-resource-share --resource-arns`
+    advice: end the sharing with `aws ram disassociate-resource-share --resource-share-arn ID --resource-arns ARNS`
     source: https://github.com/go-to-k/cdkd/issues/9761
     evidence: seen
   # The source treats these two like the resources, without a stated measurement.
@@ -707,14 +707,14 @@ removed:
     paths: [Principals]
     entries: true
     fails: true
-    advice: end the sharing with `aws ram disassociate-resource-share --principals`
+    advice: end the sharing with `aws ram disassociate-resource-share --resource-share-arn ID --principals PRINCIPALS`
     source: https://github.com/go-to-k/cdkd/issues/9761
     evidence: inferred
   - type: AWS::RAM::ResourceShare
     paths: [Sources]
     entries: true
     fails: true
-    advice: end the sharing with `aws ram disassociate-resource-share --sources`
+    advice: end the sharing with `aws ram disassociate-resource-share --resource-share-arn ID --sources SOURCES`
     source: https://github.com/go-to-k/cdkd/issues/9761
     evidence: inferred
   - type: AWS::RAM::ResourceShare

@@ -144,7 +144,7 @@ fn unowned_values(sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
     if let Some(adoption) = sides.adoption.as_ref().filter(|adoption| !adoption.unmanaged.is_empty()) {
         let names = adoption.unmanaged.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
         warnings.push(format!(
-            "imported values that the program does not set are left unchanged in AWS: {names}; to remove one, \
+            "imported values that the program does not set are left unchanged in AWS: {names}; to change one, set it; to remove one that AWS does not keep, \
              deploy once with the code that the import printed, then again without the value"
         ));
     }

@@ -72,9 +72,9 @@ impl<'a> Removed<'a> {
 
     /// Stores the outputs of a successful update with an error, if a removed value lasts until someone runs a command.
     pub(super) fn fail_once(&self, id: &str, outputs: Map) -> Result<Map, Failure> {
-        let is_read = |kept: &Kept| self.edit.is_some_and(|edit| edit.remains(&outputs, &kept.path));
-        let remaining = self.kept.iter().filter(|kept| !kept.is_readable || is_read(kept));
-        let Some(message) = advice::kept::lasting(remaining) else { return Ok(outputs) };
+        let Some(edit) = self.edit else { return Ok(outputs) };
+        let remaining = self.kept.iter().filter(|kept| !kept.is_readable || edit.remains(&outputs, &kept.path));
+        let Some(message) = advice::kept::lasting(remaining, edit, id) else { return Ok(outputs) };
         let inputs = checkpoint::inputs(&outputs).cloned().unwrap_or_default();
         Err(Failure::InitFailed { id: id.to_owned(), properties: outputs, inputs, message })
     }

@@ -68,7 +68,7 @@ fn share_fails_once_and_the_next_run_leaves_other_changes_alone() {
     let (both, one) = (share(json!(["444455556666", "777788889999"])), share(json!(["444455556666"])));
     let mut stack = Stack::deployed(&both);
     stack.preview(&one).succeeds().warns(&["items of principals", "will fail once"]);
-    stack.up(&one).fails_with(&["aws ram disassociate-resource-share --principals"]);
+    stack.up(&one).fails_with(&["aws ram disassociate-resource-share --resource-share-arn ID --principals"]);
 
     let id = stack.first_id();
     stack.cloud.change(&id, json!({"AllowExternalPrincipals": false}));

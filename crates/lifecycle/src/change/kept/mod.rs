@@ -23,7 +23,7 @@ use value::{Map, PropertyPath, Segment, Value};
 use super::removals::{self, Remedy};
 use crate::compare::arn::{is_key_alias, may_be_alias_of};
 use crate::compare::{hints, is_default, is_equal};
-use crate::model::place::{Object, lookup};
+use crate::model::place::{Object, items, lookup};
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, SharedList};
 use crate::model::updates::{self, GRANTING, REMOVED, SUPERSEDED};
@@ -147,6 +147,18 @@ impl<'a> Edit<'a> {
             }
             None => value_at(read, path).is_some_and(|value| !is_empty(value.unsecret())),
         }
+    }
+
+    /// The strings that the edit removes from the list at `path`, unless either version has a secret.
+    pub(crate) fn removed_strings(self, path: &PropertyPath) -> Vec<&'a str> {
+        let [old, new] = [self.olds, self.news].map(|inputs| value_at(inputs, path));
+        // A secret parent hides its members too.
+        let has_secret = |inputs: &Map| top(path).and_then(|name| inputs.get(name)).is_some_and(Value::contains_secret);
+        if has_secret(self.olds) || has_secret(self.news) {
+            return Vec::new();
+        }
+        let remaining: HashSet<_> = items(new).iter().filter_map(Value::as_str).collect();
+        items(old).iter().filter_map(Value::as_str).filter(|text| !remaining.contains(text)).collect()
     }
 
     /// The shared list in the top-level input.

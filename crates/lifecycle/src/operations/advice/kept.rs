@@ -2,7 +2,7 @@
 
 use value::{PropertyPath, Urn};
 
-use crate::change::kept::{Effect, KEPT_VALUE_RULE, Kept};
+use crate::change::kept::{Edit, Effect, KEPT_VALUE_RULE, Kept};
 use crate::diagnostics::manual::Topic;
 
 /// No step names `ignoreChanges`, under which the run would delete the resource that is still in use.
@@ -50,13 +50,18 @@ pub(in crate::operations) fn still_in_use(paths: &[PropertyPath]) -> String {
     )
 }
 
-/// The error of an update that has stored removals which only a command completes.
-pub(in crate::operations) fn lasting<'k>(kept: impl Iterator<Item = &'k Kept>) -> Option<String> {
-    let describe = |kept: &Kept| match kept.effect {
-        Effect::Lasts { step } => {
-            Some(format!("removing {} had no effect in AWS.\n  next step: {step}.", subject(kept)))
-        }
-        _ => None,
+/// The error of an update that has stored removals which only a command completes. It names what that command needs,
+/// because no later run does.
+pub(in crate::operations) fn lasting<'k>(
+    kept: impl Iterator<Item = &'k Kept>,
+    edit: Edit<'_>,
+    id: &str,
+) -> Option<String> {
+    let describe = |kept: &Kept| {
+        let Effect::Lasts { step } = kept.effect else { return None };
+        let items = edit.removed_strings(&kept.path);
+        let items = if items.is_empty() { String::new() } else { format!("\n  removed: {items:?}") };
+        Some(format!("removing {} had no effect in AWS.\n  id: {id}{items}\n  next step: {step}.", subject(kept)))
     };
     let parts = Vec::from_iter(kept.filter_map(describe));
     (!parts.is_empty()).then(|| {

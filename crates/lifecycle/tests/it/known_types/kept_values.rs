@@ -283,14 +283,19 @@ async fn access_that_no_value_ends_fails_once() {
             "ram:ResourceShare",
             &share,
             json!({"ResourceArns": [subnets[0]]}),
-            "disassociate-resource-share --resource-arns",
+            "disassociate-resource-share --resource-share-arn ID --resource-arns",
         ),
-        ("ram:ResourceShare", &share, json!({"ResourceArns": null}), "disassociate-resource-share --resource-arns"),
+        (
+            "ram:ResourceShare",
+            &share,
+            json!({"ResourceArns": null}),
+            "disassociate-resource-share --resource-share-arn ID --resource-arns",
+        ),
         (
             "ram:ResourceShare",
             &share,
             json!({"Principals": ["444455556666"]}),
-            "disassociate-resource-share --principals",
+            "disassociate-resource-share --resource-share-arn ID --principals",
         ),
         ("events:EventBus", &bus, json!({"Policy": null}), "aws events remove-permission"),
     ] {
@@ -308,6 +313,17 @@ async fn access_that_no_value_ends_fails_once() {
             deployment.next_run().update(&removed).await.unwrap();
             assert_eq!(deployment.cloud.patches().len(), 0, "{token} {history:?}");
         }
+    }
+}
+
+#[tokio::test]
+async fn the_error_names_the_removed_items_unless_they_are_secret() {
+    let (kept, removed) = ("444455556666", "777788889999");
+    for (principals, is_named) in [(json!([kept, removed]), true), (json!([kept, {"$secret": removed}]), false)] {
+        let program = json!({"name": "network", "principals": principals});
+        let mut deployment = Deployment::created("ram:ResourceShare", &program, &json!({"Name": "network"})).await;
+        let error = message(deployment.update(&json!({"name": "network", "principals": [kept]})).await);
+        assert!(error.contains(removed) == is_named && !error.contains(kept), "{error}");
     }
 }
 

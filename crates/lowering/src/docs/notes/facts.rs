@@ -148,7 +148,7 @@ impl Facts {
             for path in row.paths.iter().copied() {
                 let kept = if row.entries { "AWS keeps the items that you remove" } else { KEPT };
                 match row.advice {
-                    _ if row.reset.is_some() => notes.remove(path),
+                    _ if row.reset.is_some() => notes.insert(path, "Removing this input resets it.".to_owned()),
                     Some(advice) => notes.insert(path, format!("{kept}; {advice}.")),
                     None => notes.insert(path, format!("{kept}.")),
                 };
