@@ -47,6 +47,10 @@ impl<'a> Removed<'a> {
                 kept.effect = Effect::Stays { step: None };
                 !kept.is_readable
             }
+            Effect::Lasts { step } if is_lifted => {
+                kept.effect = Effect::Stays { step: Some(step) };
+                true
+            }
             Effect::Lasts { .. } | Effect::Stays { .. } => true,
         });
         if let Some(message) = advice::kept::stop(&kept, &request.urn) {

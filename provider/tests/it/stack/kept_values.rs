@@ -76,3 +76,11 @@ fn share_fails_once_and_the_next_run_leaves_other_changes_alone() {
     stack.up(&one).succeeds().changes_nothing();
     stack.assert_destroys();
 }
+
+#[test]
+fn ignored_rule_makes_a_lasting_value_a_warning() {
+    let share = |principals| resource("ram:ResourceShare", json!({"name": "network", "principals": principals}));
+    let mut stack = Stack::deployed(&share(json!(["444455556666", "777788889999"])));
+    stack.settings.config = json!({"ignoreRules": ["kept-value"]});
+    stack.up(&share(json!(["444455556666"]))).succeeds().warns(&["aws ram disassociate-resource-share"]);
+}

@@ -1,8 +1,11 @@
 //! Finds the readable values that an edit removes. [`removals`](crate::change::removals) finds the write-only ones.
 
+use std::cell::LazyCell;
+
 use metadata::view::Property;
 use value::{Map, PropertyPath, Value};
 
+use super::references::{self, Mentions};
 use crate::compare::is_equal;
 use crate::compare::pairing::{By, Pairs};
 use crate::model::marks::Mark;
@@ -71,7 +74,8 @@ fn inside<'v>(place: Place, old: &'v Value, new: &'v Value, position: &Position,
         // A document is sent whole, so an edit of it is no removal.
         _ if place.may_hold_policy() || place.holds_tags() => {}
         (Value::Object(olds), Value::Object(news), shape) => members(shape, olds, news, position, found),
-        (Value::Array(olds), Value::Array(news), Shape::Items(element)) => {
+        // No row has a path inside a list, so only a reference justifies the cost of pairing the items.
+        (Value::Array(olds), Value::Array(news), Shape::Items(element)) if loses_reference(old, new, place) => {
             let by =
                 if olds.iter().any(|old| old.unsecret().as_object().is_some()) { By::Alignment } else { By::Content };
             for (index, (old, new)) in Pairs::of(olds, news, element, by).iter().enumerate() {
@@ -94,6 +98,11 @@ fn inside<'v>(place: Place, old: &'v Value, new: &'v Value, position: &Position,
         }
         _ => {}
     }
+}
+
+fn loses_reference(old: &Value, new: &Value, place: Place) -> bool {
+    let remaining = LazyCell::new(|| Mentions::of([new]));
+    references::find(old, place).iter().any(|reference| !remaining.has(reference))
 }
 
 fn is_disabled(members: &Map) -> bool {
