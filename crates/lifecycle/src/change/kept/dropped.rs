@@ -22,6 +22,8 @@ pub(super) struct Dropped<'v> {
     pub(super) property: Option<Property>,
     /// The new inputs turn off the nested object that had the value.
     pub(super) is_disabled: bool,
+    /// The list that had the item gains another.
+    pub(super) is_exchanged: bool,
 }
 
 pub(super) fn find<'v>(object: Object, olds: &'v Map, news: &'v Map) -> Vec<Dropped<'v>> {
@@ -55,10 +57,10 @@ fn members<'v>(shape: Shape, olds: &'v Map, news: &'v Map, parent: &Position, fo
         let is_hidden = parent.is_secret && property.is_none();
         let path = if is_hidden { parent.path.clone() } else { parent.path.join(name.as_str()) };
         match new {
-            None => found.push(Dropped { path, pattern, old, place, property, is_disabled }),
+            None => found.push(Dropped { path, pattern, old, place, property, is_disabled, is_exchanged: false }),
             // An empty string is an attempt to clear the value, which no row has measured.
             Some(new) if new.unsecret().as_str() == Some("") => {
-                found.push(Dropped { path, pattern: None, old, place, property, is_disabled });
+                found.push(Dropped { path, pattern: None, old, place, property, is_disabled, is_exchanged: false });
             }
             Some(new) => {
                 let is_secret = parent.is_secret || old.is_secret() || new.is_secret();
@@ -78,7 +80,9 @@ fn inside<'v>(place: Place, old: &'v Value, new: &'v Value, position: &Position,
         (Value::Array(olds), Value::Array(news), Shape::Items(element)) if loses_reference(old, new, place) => {
             let by =
                 if olds.iter().any(|old| old.unsecret().as_object().is_some()) { By::Alignment } else { By::Content };
-            for (index, (old, new)) in Pairs::of(olds, news, element, by).iter().enumerate() {
+            let pairs = Pairs::of(olds, news, element, by);
+            let is_exchanged = !pairs.unpaired_seconds().is_empty();
+            for (index, (old, new)) in pairs.iter().enumerate() {
                 let path = position.path.join(index);
                 match new {
                     Some(new) => {
@@ -92,6 +96,7 @@ fn inside<'v>(place: Place, old: &'v Value, new: &'v Value, position: &Position,
                         place: element,
                         property: None,
                         is_disabled: false,
+                        is_exchanged,
                     }),
                 }
             }

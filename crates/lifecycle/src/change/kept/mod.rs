@@ -129,8 +129,9 @@ impl<'a> Edit<'a> {
             let is_resolved =
                 |it: &str| is_key_alias(it) && *is_unchanged && read.strings().any(|key| may_be_alias_of(it, key));
             let is_used = |it: &&str| (read.has(it) || is_resolved(it)) && !named.has(it);
-            let used =
-                group.iter().filter(|it| !it.is_disabled && references::find(it.old, it.place).iter().any(is_used));
+            // A read without any change lags behind an exchange, as it can behind any new value.
+            let removed = group.iter().filter(|it| !(it.is_disabled || (it.is_exchanged && *is_unchanged)));
+            let used = removed.filter(|it| references::find(it.old, it.place).iter().any(is_used));
             paths.extend(used.map(|it| it.path.clone()));
         }
         paths.dedup();

@@ -239,6 +239,17 @@ async fn a_reference_that_aws_clears_or_that_the_program_still_has_deploys() {
 }
 
 #[tokio::test]
+async fn an_exchanged_item_fails_only_if_aws_has_it_beside_the_new_one() {
+    let roles = |roles: &[&str]| json!({"NamespaceName": "orders", "IamRoles": roles});
+    for (read, fails) in [(roles(&[ROLE]), false), (roles(&[ROLE, OTHER_ROLE]), true)] {
+        let (mut deployment, edited) =
+            keeping(History::Created, "redshiftserverless:Namespace", &roles(&[ROLE]), &roles(&[OTHER_ROLE])).await;
+        deployment.aws().dictated = Some(read);
+        assert_eq!(deployment.update(&edited).await.is_err(), fails);
+    }
+}
+
+#[tokio::test]
 async fn a_reference_in_an_object_that_is_turned_off_deploys() {
     let options = json!({"Enabled": true, "UserPoolId": "pool", "IdentityPoolId": "identities", "RoleArn": ROLE});
     let model = json!({"DomainName": "search", "CognitoOptions": options});
