@@ -15,7 +15,7 @@ use value::Map;
 
 use super::configured::Configured;
 use super::run::Run;
-use super::sides::Sides;
+use super::sides::{Call, Sides};
 use super::{Field, Provider, decode, diff, pb, status};
 use crate::published_sdk;
 use crate::resources::Kind;
@@ -28,7 +28,7 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
         let Sides { olds, old_inputs, news, annotations, force_destroy } =
-            Sides::decode(kind, &request.olds, &request.old_inputs, &request.news)?;
+            Sides::decode(Call::Diff, kind, &request.olds, &request.old_inputs, &request.news)?;
 
         let run = self.run();
         let configured = run.configured.get();
@@ -273,7 +273,7 @@ impl Provider {
         }
 
         // The Update of a skipped dependent must claim its entry, although no Check has inlined the assets in its inputs.
-        let sides = |news| Sides::decode(kind, &request.olds, &request.old_inputs, news);
+        let sides = |news| Sides::decode(Call::Update, kind, &request.olds, &request.old_inputs, news);
         let (Sides { mut olds, old_inputs, news, annotations, force_destroy }, decoded) = match sides(&request.news) {
             Ok(sides) => (sides, Ok(())),
             Err(error) => (sides(&None)?, Err(error)),

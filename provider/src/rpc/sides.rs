@@ -20,8 +20,21 @@ pub(super) struct Sides {
     pub(super) force_destroy: ForceDestroy,
 }
 
+/// The call that has the sides.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Call {
+    Diff,
+    Update,
+}
+
 impl Sides {
-    pub(super) fn decode(kind: Kind, olds: &Field, old_inputs: &Field, news: &Field) -> Result<Self, Status> {
+    pub(super) fn decode(
+        call: Call,
+        kind: Kind,
+        olds: &Field,
+        old_inputs: &Field,
+        news: &Field,
+    ) -> Result<Self, Status> {
         const MALFORMED_STATE: &str = "diff failed because malformed resource inputs";
         let options = kind.input_decoding();
         let mut olds = decode::field(olds, options, MALFORMED_STATE)?;
@@ -29,8 +42,15 @@ impl Sides {
         let is_import = imports::unmark(&mut news);
         let force_destroy = ForceDestroy::take(kind, &mut news);
         let mut old_inputs = match checkpoint::inputs(&olds) {
-            // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
-            Some(_) if StoredState::is_current(&olds, &news) && !imports::needs_engine_inputs(kind, &olds) => None,
+            // The checkpoint already shows that nothing changed, so the engine's copy is not decoded. An Update of such a
+            // state follows a failure, and the copy shows which edit has failed.
+            Some(_)
+                if call == Call::Diff
+                    && StoredState::is_current(&olds, &news)
+                    && !imports::needs_engine_inputs(kind, &olds) =>
+            {
+                None
+            }
             Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
             None => decode::optional(old_inputs, options, MALFORMED_STATE)?,
         };
