@@ -27,7 +27,8 @@ from wire import P, UNKNOWN
 
 STAND_INS = {"boolean": True, "integer": 1, "number": 1, "array": [], "object": {}}
 # CloudFormation can manage a schedule in a group, and the checks should still reach its create.
-CONFIG = {"ignoreRules": '["unreadable-resource"]'}
+# They should also reach the patch that removes a value which AWS keeps.
+CONFIG = {"ignoreRules": '["kept-value", "unreadable-resource"]'}
 EXPECTED = Path(__file__).resolve().parents[2] / "provider/compat/desired-states.tsv"
 
 

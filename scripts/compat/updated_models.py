@@ -64,7 +64,9 @@ def run_share[Result](
     task: Callable[[Resource, Schema], Result], binary: Path, facts: Path, only: str, worker: int
 ) -> list[Result]:
     recordings, results = load(facts, only)[worker::WORKERS], []
-    with contextlib.closing(wire.Session(str(binary.resolve()), wire.Cloud(), wire.Engine())) as session:
+    # The printed setting lets an edit reach the patch that removes a value which AWS keeps.
+    config = {"ignoreRules": '["kept-value"]'}
+    with contextlib.closing(wire.Session(str(binary.resolve()), wire.Cloud(), wire.Engine(), config)) as session:
         for done, (row, schema) in enumerate(recordings):
             if worker == 0 and sys.stderr.isatty():
                 print(f"{100 * done // len(recordings)}%", end="\r", file=sys.stderr)
