@@ -111,10 +111,12 @@ fn loses_reference(old: &Value, new: &Value, place: Place) -> bool {
 }
 
 fn is_disabled(members: &Map) -> bool {
-    ["enabled", "enable", "state", "status"].iter().filter_map(|name| members.get(*name)).any(|switch| {
+    ["enabled", "enable", "level", "state", "status"].iter().filter_map(|name| members.get(*name)).any(|switch| {
         match switch.unsecret() {
             Value::Bool(is_on) => !is_on,
-            switch => switch.as_str().is_some_and(|text| text.eq_ignore_ascii_case("disabled")),
+            switch => {
+                switch.as_str().is_some_and(|text| ["disabled", "off"].iter().any(|off| text.eq_ignore_ascii_case(off)))
+            }
         }
     })
 }
