@@ -14,6 +14,7 @@ from .scenario import Scenario
 from .trials import History, Trial
 
 SELECTOR = re.compile(r"(Type|Mode|Protocol|Field)$")
+KEPT_BESIDE_TAGS = re.compile(r"S3::Bucket (Lifecycle|Replication)Configuration|EC2::SecurityGroup SecurityGroup")
 # AWS returns these, but rejects them beside another input, or derives them from it. Matches a trial's place.
 EXCLUDED = re.compile(
     r"Stage DeploymentId|AppSync::\w+ (Code|\w+Template)|LaunchTemplate(Id|Name)$|ViewerCertificate|Statistic$|"
@@ -104,6 +105,12 @@ def effect(trial: Trial, scenario: Scenario, run: Run) -> Outcome:
 def lacks_write_only_value(trial: Trial, scenario: Scenario, run: Run) -> bool:
     # In a shared list, the change can make the entry a foreign one, which must not get the value.
     if trial.history != History.WRITE_ONLY or not entry_of(scenario.extra) or trial.is_shared:
+        return False
+    # AWS was measured to keep the write-only values of these lists if an update sends only tags.
+    edited = {
+        name for name in scenario.old.keys() | scenario.new.keys() if scenario.old.get(name) != scenario.new.get(name)
+    }
+    if edited == {"Tags"} and KEPT_BESIDE_TAGS.search(trial.place):
         return False
     return at(scenario.new, scenario.extra) not in in_own_entry(scenario.new, run.after, scenario.extra)
 

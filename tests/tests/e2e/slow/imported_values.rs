@@ -40,7 +40,7 @@ fn printed_documents_and_enum_values_deploy_without_a_write() {
         let id = cloud.create_resource(REGION, &cfn_type, &model).unwrap();
         json!({"type": generated::resource_by_cfn(&cfn_type).unwrap().token(), "name": name.replace("::", ""), "id": id})
     });
-    // AWS returns this value, although its schema does not allow it as an input.
+    // AWS returns this value, but rejects it in an update.
     let mode = |index| {
         let path = format!("/Replicas/{index}/GlobalTableSettingsReplicationMode");
         json!({"op": "add", "path": path, "value": "ENABLED_WITH_OVERRIDES"})
@@ -54,9 +54,10 @@ fn printed_documents_and_enum_values_deploy_without_a_write() {
     sandbox.succeed(&["import", "--yes", "--skip-preview", "--file", "import.json", "--out", "printed.yaml"]).unwrap();
     fs::rename(file("printed.yaml"), file("Main.yaml")).unwrap();
     let printed = fs::read_to_string(file("Main.yaml")).unwrap();
-    for value in ["Action: s3tables:GetTable", "ENABLED_WITH_OVERRIDES", "price-capacity-optimized"] {
+    for value in ["Action: s3tables:GetTable", "price-capacity-optimized"] {
         assert!(printed.contains(value), "{value}: {printed}");
     }
+    assert!(!printed.contains("ENABLED_WITH_OVERRIDES"), "{printed}");
 
     sandbox.up().unwrap();
     let calls = cloud.mutations().unwrap();
