@@ -814,9 +814,10 @@ AWS::EFS::FileSystem:
     evidence: inferred
 
 AWS::EKS::Nodegroup:
+  # AWS's release starts with the version, which stands in for it.
   - paths: [/ReleaseVersion]
     when: [{ path: /Version, present: true }]
-    then: { echo: { value: 1.35.11-20261216 } }
+    then: { derive: /Version }
     source: go-to-k/cdkd, cc-read-model-rows.ts
     evidence: seen
   - paths: [/ReleaseVersion]
