@@ -5,8 +5,6 @@ use value::{PropertyPath, Urn};
 use crate::change::kept::{Edit, Effect, KEPT_VALUE_RULE, Kept};
 use crate::diagnostics::manual::Topic;
 
-/// No step names `ignoreChanges`, under which the run would delete the resource that is still in use.
-const KEEP_OR_EXCHANGE: &str = "restore the input and keep the resource that it names, or set another value";
 const MAX_LISTED: usize = 10;
 
 /// The error of a plan that removes an input which grants access or names a resource.
@@ -24,9 +22,10 @@ pub(in crate::operations) fn stop(kept: &[Kept], urn: &Urn) -> Option<String> {
     if !references.is_empty() {
         parts.push(format!(
             "AWS {} using the value of {} after its removal, so this run could delete a resource that is in use.\n  \
-             next step: {KEEP_OR_EXCHANGE}.",
+             next step: {}.",
             if references.iter().all(|kept| kept.is_certain) { "would keep" } else { "may keep" },
-            listed(references.iter().map(|kept| &kept.path))
+            listed(references.iter().map(|kept| &kept.path)),
+            keep_or_exchange(references.iter().map(|kept| &kept.path))
         ));
     }
     (!parts.is_empty()).then(|| {
@@ -44,9 +43,19 @@ pub(in crate::operations) fn still_in_use(paths: &[PropertyPath]) -> String {
     format!(
         "updating resource: AWS still uses the former value of {} after its removal, so the run stops before it can \
          delete a resource that is in use.\n  \
-         next step: {KEEP_OR_EXCHANGE}.{}",
+         next step: {}.{}",
         listed(paths),
+        keep_or_exchange(paths),
         Topic::KEPT_VALUE
+    )
+}
+
+/// No step names `ignoreChanges`, under which the run would delete the resource that is still in use.
+fn keep_or_exchange<'p>(paths: impl IntoIterator<Item = &'p PropertyPath>) -> String {
+    let has_key = paths.into_iter().any(|path| path.to_string().to_lowercase().contains("kms"));
+    format!(
+        "restore the input and keep the resource that it names, or set another value{}",
+        if has_key { ", such as AWS's own key `alias/aws/SERVICE`" } else { "" }
     )
 }
 

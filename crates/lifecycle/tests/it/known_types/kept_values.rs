@@ -81,6 +81,7 @@ async fn removing_a_reference_with_a_row_stops_at_any_depth() {
             let (mut deployment, removed) = keeping(history, token, &model, &json!({name: null})).await;
             let error = deployment.stopped(&removed).await;
             assert!(error.contains(input) && error.contains(STEPS) && !error.contains("ignoreChanges"), "{error}");
+            assert_eq!(error.contains("alias/aws/"), name == "KmsKeyId", "{error}");
         }
     }
 }
