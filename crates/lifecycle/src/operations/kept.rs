@@ -37,12 +37,16 @@ impl<'a> Removed<'a> {
         let outputs = sides.state.outputs();
         let mut kept = edit.kept(outputs);
 
-        // After a failed create, the value may be the cause, so restoring it would not help. The last read then decides.
         let is_lifted = lifecycle.records.is_some_and(|records| records.ignores_rule(KEPT_VALUE_RULE, &request.urn));
-        let is_created = sides.state.creation() == Creation::Complete;
+        // After a failed write, the removal is probably part of a revert, whose other changes must not wait. The last read
+        // then decides. No read shows a write-only value, which may itself be the cause of a failed create.
+        let is_recovery = |kept: &Kept| match kept.is_readable {
+            true => sides.state.is_unsettled(),
+            false => sides.state.creation() != Creation::Complete,
+        };
         kept.retain_mut(|kept| match kept.effect {
             Effect::Grants { .. } if !is_lifted => true,
-            Effect::Refers if !is_lifted && is_created => true,
+            Effect::Refers if !is_lifted && !is_recovery(kept) => true,
             Effect::Grants { .. } | Effect::Refers => {
                 kept.effect = Effect::Stays { step: None };
                 !kept.is_readable

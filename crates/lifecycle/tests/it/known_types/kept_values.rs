@@ -5,6 +5,7 @@ use serde_json::{Value as Json, json};
 
 use super::{json_of, outputs, resource};
 use crate::support::deployment::{Deployment, History, with};
+use crate::support::fake_cloud::Outcome;
 
 const ROLE: &str = "arn:aws:iam::111122223333:role/orders";
 const OTHER_ROLE: &str = "arn:aws:iam::111122223333:role/other";
@@ -84,6 +85,25 @@ async fn removing_a_reference_with_a_row_stops_at_any_depth() {
             assert_eq!(error.contains("alias/aws/"), name == "KmsKeyId", "{error}");
         }
     }
+}
+
+#[tokio::test]
+async fn the_revert_of_a_failed_release_is_applied_and_fails_only_for_the_key_that_stays() {
+    let (old, new) = (json!({"name": "orders", "description": "old"}), json!({"description": "new", "kmsKeyId": KEY}));
+    let mut deployment = Deployment::deployed("secretsmanager:Secret", &old).await;
+    deployment.aws().outcome = Outcome::FailsAfterEffect;
+    deployment.up(&with(&old, &new)).await;
+
+    deployment.aws().outcome = Outcome::Succeeds;
+    let reverted = with(&deployment.model(), &json!({"Description": "old"}));
+    deployment.aws().dictated = Some(reverted);
+    let error = message(deployment.next_run().update(&old).await);
+    assert!(error.contains("AWS still uses the former value of kmsKeyId"), "{error}");
+    assert_eq!(deployment.model()["Description"], "old");
+
+    deployment.aws().dictated = None;
+    deployment.up(&with(&old, &json!({"kmsKeyId": "alias/aws/secretsmanager"}))).await;
+    deployment.up(&old).await;
 }
 
 #[tokio::test]
