@@ -2,7 +2,7 @@ name: package-example
 runtime: yaml
 description: A third-party registry type as a typed resource, beside a built-in one.
 
-# First run: pulumi package add aws-native@1.85.1011 -- --name acme ./schemas
+# First run: pulumi package add aws-native@1.89.1000 -- --name acme ./schemas
 resources:
   alerts:
     type: aws-native:sns:Topic
