@@ -4,5 +4,9 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 plugin=bin/pulumi-resource-aws-native
-read -r _ version _ < <("$plugin" --version)
-seq -f '--as=1.85.%.0f' "${version##*.}" -1 1000 | xargs "$plugin" install
+# The last release of each earlier minor version, newest first.
+earlier=(1.85.1010)
+read -r _ own _ < <("$plugin" --version)
+for version in "$own" "${earlier[@]}"; do
+    seq -f "--as=${version%.*}.%.0f" "${version##*.}" -1 1000
+done | xargs "$plugin" install

@@ -233,10 +233,11 @@ class Make(InFolder):
 
 
 class Install(InFolder):
-    def test_no_version_of_the_go_provider_is_replaced(self) -> None:
+    def test_every_release_is_replaced_and_no_version_of_the_go_provider(self) -> None:
         script = self.write("scripts/install.sh", (SCRIPTS / "install.sh").read_text())
-        self.write(f"bin/{PLUGIN}", f'#!/bin/sh\n[ "$1" = install ] && echo "$@" || echo {PLUGIN} 1.85.1002\n')
-        self.assertEqual(self.execute(script), "install --as=1.85.1002 --as=1.85.1001 --as=1.85.1000\n")
+        self.write(f"bin/{PLUGIN}", f'#!/bin/sh\n[ "$1" = install ] && echo "$@" || echo {PLUGIN} 1.89.1001\n')
+        versions = ["1.89.1001", "1.89.1000", *(f"1.85.{patch}" for patch in range(1010, 999, -1))]
+        self.assertEqual(self.execute(script).split(), ["install", *(f"--as={version}" for version in versions)])
 
 
 class Features(InFolder):
