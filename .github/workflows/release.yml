@@ -23,14 +23,14 @@ jobs:
     env:
       PLUGIN_DOWNLOAD_URL: ""
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version-file: tools/pulumi-cli/go.mod
           cache-dependency-path: tools/*/go.sum
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
       - uses: ./.github/actions/facts
@@ -57,11 +57,11 @@ jobs:
       # A directory for each platform, because their files with equal names are merged later.
       DIST_DIR: platforms/${{ matrix.runner }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-python@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Run the steps of `make dist`, as Windows has no make
@@ -76,7 +76,7 @@ jobs:
         with:
           binaries: unpacked
       # The last step, so that a platform that fails has no artifact.
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.runner }}
           path: platforms
@@ -89,10 +89,10 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           path: platforms
           merge-multiple: true

@@ -17,16 +17,16 @@ jobs:
       # Every command starts the real CLI, which shows any result that depends on pulumi-session.
       TEST_ENGINE: cli
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The compatibility checks compare with released commits.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version-file: tools/pulumi-cli/go.mod
           cache-dependency-path: tools/*/go.sum
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
       - uses: ./.github/actions/facts
@@ -43,15 +43,15 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version-file: tools/pulumi-cli/go.mod
           cache-dependency-path: tools/*/go.sum
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
       - run: make provider && bin/pulumi-resource-aws-native --version
@@ -65,15 +65,15 @@ jobs:
     env:
       TEST_ENGINE: cli
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version-file: tools/pulumi-cli/go.mod
           cache-dependency-path: tools/*/go.sum
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
       - name: Build the last release, whose faults are not regressions
@@ -86,7 +86,7 @@ jobs:
           cargo clean
       - name: Search random histories with the run's ID as the seed
         run: make histories SEED="$GITHUB_RUN_ID" BASELINE="$RUNNER_TEMP/baseline" SAVE="$RUNNER_TEMP/failed-histories"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: failed-histories
@@ -99,7 +99,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/advisories

@@ -15,22 +15,22 @@ jobs:
       RUST_PROVIDER: /tmp/aws-native-rust
       PULUMI_AWS_NATIVE_JOURNAL: /tmp/aws-native-journal
     steps:
-      - uses: actions/checkout@v5
-      - uses: pulumi/actions@v6
+      - uses: actions/checkout@v7
+      - uses: pulumi/actions@v7
       - run: |
           mkdir -p "$RUST_PROVIDER"
           curl -fsSL "$ARCHIVE_URL" | tar -xz -C "$RUST_PROVIDER"
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         with:
           path: ${{ env.PULUMI_AWS_NATIVE_JOURNAL }}
           key: journal-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: journal-
-      - uses: aws-actions/configure-aws-credentials@v5
+      - uses: aws-actions/configure-aws-credentials@v6
         with:
           role-to-assume: ${{ vars.ROLE_ARN }}
           aws-region: eu-west-1
       - run: bash ci/deploy.sh prod
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: always()
         with:
           path: ${{ env.PULUMI_AWS_NATIVE_JOURNAL }}

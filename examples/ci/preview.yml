@@ -12,12 +12,12 @@ jobs:
       RUST_PROVIDER: /tmp/aws-native-rust
       PULUMI_AWS_NATIVE_JOURNAL: "off"
     steps:
-      - uses: actions/checkout@v5
-      - uses: pulumi/actions@v6
+      - uses: actions/checkout@v7
+      - uses: pulumi/actions@v7
       - run: |
           mkdir -p "$RUST_PROVIDER"
           curl -fsSL "$ARCHIVE_URL" | tar -xz -C "$RUST_PROVIDER"
-      - uses: aws-actions/configure-aws-credentials@v5
+      - uses: aws-actions/configure-aws-credentials@v6
         with:
           role-to-assume: ${{ vars.READ_ONLY_ROLE_ARN }}
           aws-region: eu-west-1

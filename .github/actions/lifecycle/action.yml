@@ -9,7 +9,7 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@v7
       with:
         go-version-file: tools/pulumi-cli/go.mod
         cache-dependency-path: tools/pulumi-cli/go.sum
