@@ -195,6 +195,9 @@ class Stub(wire.Cloud):
         return {**out, "HooksProgressEvent": s["hooks"]} if "hooks" in s and op == "GetResourceRequestStatus" else out
 
     def query(self, op, request):
+        # The Go provider has no registry. Ours asks once in a process, so the call belongs to no particular record.
+        if op in ("DescribeType", "ListTypes"):
+            raise wire.Err("AccessDenied", "no", 403)
         form = {k: v for k, v in request.body.items() if k not in ("Action", "Version")}
         scope = re.search(r"Credential=[^/]+/\d+/([^,]+)", request.headers.get("authorization", ""))
         self.seen.append({"op": op, **form, "agent": request.headers.get("user-agent"), "scope": scope and scope.group(1)})
