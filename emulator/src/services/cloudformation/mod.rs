@@ -90,8 +90,11 @@ fn list(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
         .map_or(MAX_PAGE_SIZE, |max: usize| max.clamp(1, MAX_PAGE_SIZE));
     let prefix = call.parameter("Filters.TypeNamePrefix").unwrap_or_default();
 
+    // Every loaded type is public, and the default is `PRIVATE`.
+    let is_public = call.parameter("Visibility").as_deref() == Some("PUBLIC");
+
     let library = call.core.library();
-    let mut names: Vec<&str> = library.type_names().filter(|name| name.starts_with(&prefix)).collect();
+    let mut names: Vec<&str> = library.type_names().filter(|name| is_public && name.starts_with(&prefix)).collect();
     names.sort_unstable();
     let mut rest = names.into_iter().filter(|name| *name > from.as_str());
     let page: Vec<&str> = rest.by_ref().take(max).collect();

@@ -28,16 +28,17 @@ fn types_are_listed_and_described_and_there_are_no_stacks() {
     let client = start(Options::default());
     let requested =
         |form: &str| client.query("cloudformation", "123456789012", &format!("Version=2010-05-15&Action={form}"));
-    let first = requested("ListTypes&MaxResults=3").text;
+    assert_eq!(elements(&requested("ListTypes").text, "TypeName"), [""; 0]);
+    let first = requested("ListTypes&Visibility=PUBLIC&MaxResults=3").text;
     assert_eq!(elements(&first, "TypeName"), ["AWS::IAM::Role", "AWS::Lambda::Function", "AWS::S3::Bucket"]);
     let token = element(&first, "NextToken").unwrap().replace('=', "%3D");
-    let rest = requested(&format!("ListTypes&MaxResults=3&NextToken={token}")).text;
+    let rest = requested(&format!("ListTypes&Visibility=PUBLIC&MaxResults=3&NextToken={token}")).text;
     assert_eq!(
         (elements(&rest, "TypeName"), element(&rest, "NextToken")),
         (vec!["AWS::SSM::Parameter".to_owned()], None)
     );
     assert_eq!(
-        elements(&requested("ListTypes&Filters.TypeNamePrefix=AWS%3A%3AS3").text, "TypeName"),
+        elements(&requested("ListTypes&Visibility=PUBLIC&Filters.TypeNamePrefix=AWS%3A%3AS3").text, "TypeName"),
         ["AWS::S3::Bucket"]
     );
     let described = requested("DescribeType&Type=RESOURCE&TypeName=AWS%3A%3AS3%3A%3ABucket").text;
