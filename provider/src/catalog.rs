@@ -1,9 +1,23 @@
 //! The generated data that the provider serves.
 
+use std::sync::LazyLock;
+
 use cfn::bundle::Bundle;
 use lifecycle::diagnostics::regions;
 use lifecycle::model::requests::{Code, Failure};
+use lowering::source::semantics::Semantics;
 use metadata::view::Resource;
+
+/// The generator's semantics, whose rules by property name also apply to types that this build does not know.
+#[allow(clippy::expect_used, reason = "the semantics are compiled in")]
+pub(crate) static SEMANTICS: LazyLock<Semantics> = LazyLock::new(|| {
+    Semantics::parse([
+        ("name-limits.yaml", include_str!("../../cf-schemas/semantics/name-limits.yaml")),
+        ("sets.yaml", include_str!("../../cf-schemas/semantics/sets.yaml")),
+        ("equality.yaml", include_str!("../../cf-schemas/semantics/equality.yaml")),
+    ])
+    .expect("the generator has validated the semantics")
+});
 
 /// The resource types of the built-in package, with their schemas, rules and regions.
 #[derive(Debug, Clone, Copy)]

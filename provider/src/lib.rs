@@ -8,6 +8,7 @@
 //! |---|---|
 //! | `process` | supported engines, logging and the command of the parent process |
 //! | `catalog` | the generated types, schemas, rules and regions |
+//! | `registry` | types that are lowered at run time, from AWS's registry or from a stack's state |
 //! | `list` | List, a page at a time |
 //! | `resources`, `functions` | the hand-written resources; Invoke |
 //! | `stack` | rules across the resources, providers and runs of a stack: regions, accounts, imports, reverts, deletion and emptying |
@@ -27,6 +28,7 @@ mod list;
 mod packages;
 pub mod process;
 mod published_sdk;
+mod registry;
 mod resources;
 pub mod rpc;
 mod stack;

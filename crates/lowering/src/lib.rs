@@ -1,6 +1,6 @@
 //! Converts CloudFormation schemas to a Pulumi package schema and the provider's runtime metadata, without I/O.
 //!
-//! The generator calls [`generate()`]. The provider uses [`standalone`] and
+//! The generator calls [`generate()`]. The provider uses [`standalone`], [`single`] and
 //! [`package::slim`] at run time.
 //! A module imports only from modules listed before it.
 //!
@@ -13,12 +13,14 @@
 //! | `lower` | conversion of one schema to a resource |
 //! | `generate` | conversion of all schemas to a package and a report |
 //! | `standalone` | a package with its own name and only the given types |
+//! | `single` | the runtime metadata of one type, without a package |
 
 pub mod compat;
 pub mod docs;
 pub mod generate;
 pub mod lower;
 pub mod package;
+pub mod single;
 pub mod source;
 pub mod standalone;
 

@@ -8,20 +8,13 @@ use lifecycle::inputs::validate::Schema;
 use lifecycle::model::dynamic_type;
 use lowering::Source;
 use lowering::package::tokens::PACKAGE;
-use lowering::source::semantics::Semantics;
 use lowering::standalone::Standalone;
 use metadata::view::Resource;
 use serde_json::json;
 
 use super::arguments::validate_identity;
 use super::{Arguments, Document, PackageError, parameter};
-
-/// Rules that match by property name also apply to types that this build does not know.
-const SEMANTICS: [(&str, &str); 3] = [
-    ("name-limits.yaml", include_str!("../../../cf-schemas/semantics/name-limits.yaml")),
-    ("sets.yaml", include_str!("../../../cf-schemas/semantics/sets.yaml")),
-    ("equality.yaml", include_str!("../../../cf-schemas/semantics/equality.yaml")),
-];
+use crate::catalog::SEMANTICS;
 
 pub(crate) struct Package {
     pub name: String,
@@ -66,9 +59,7 @@ impl Package {
             })
             .collect();
         let sources = documents.into_iter().map(|Document { origin, json }| Source::from_document(origin, json));
-        #[allow(clippy::expect_used, reason = "the semantics are compiled in")]
-        let semantics = Semantics::parse(SEMANTICS).expect("the generator has validated the semantics");
-        let (lowered, models) = Standalone::lower(&name, sources.collect(), semantics)?;
+        let (lowered, models) = Standalone::lower(&name, sources.collect(), SEMANTICS.clone())?;
         let mut types = Vec::new();
         for model in models {
             let resource =

@@ -2,16 +2,15 @@
 
 use std::sync::Arc;
 
-use lifecycle::diagnostics::{newer, unsupported_types};
+use lifecycle::SchemaSource;
+use lifecycle::diagnostics::unsupported_types;
 use lifecycle::inputs::validate::Schema;
 use lifecycle::model::requests::Settings;
 use lifecycle::model::resource_type::ResourceType;
-use lifecycle::{Lifecycle, SchemaSource};
 use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, EncodeOptions};
 use tonic::Status;
 
-use super::configured::Configured;
 use super::{Provider, VERSION};
 use crate::resources::extension::{self, Extension};
 use crate::resources::{Kind, custom, object};
@@ -34,25 +33,27 @@ impl Kind {
 }
 
 impl Provider {
-    /// Resolves a resource token. `noun` starts the `NotFound` message, whose capitalization follows the Go provider.
-    pub(super) fn kind(&self, token: &str, noun: &str) -> Result<Kind, Status> {
-        let settings = self.run().configured.get().map_or(Settings::DEFAULT, |configured| configured.settings);
+    /// Resolves a resource token without the registry.
+    pub(super) fn known_kind(&self, token: &str) -> Option<Kind> {
         match (self.resource(token), token) {
-            (Some(resource), _) => Ok(Kind::Standard(ResourceType { resource, settings })),
-            (None, extension::TOKEN) => Ok(Kind::Extension(Extension {
-                settings,
+            (Some(resource), _) => Some(self.standard(resource)),
+            (None, extension::TOKEN) => Some(Kind::Extension(Extension {
+                settings: self.settings(),
                 embedded_schema: self.catalog.schema,
                 built_in: self.catalog.resource_by_cfn_type,
             })),
-            (None, custom::TOKEN) => Ok(Kind::Custom),
-            (None, object::TOKEN) => Ok(Kind::Object),
-            (None, _) => Err(match unsupported_types::find(token) {
-                Some(unsupported) => {
-                    Status::not_found(format!("{noun} type {token} not found: {}", unsupported.advice()))
-                }
-                None => self.unknown_token(&format!("{noun} type"), token),
-            }),
+            (None, custom::TOKEN) => Some(Kind::Custom),
+            (None, object::TOKEN) => Some(Kind::Object),
+            (None, _) => None,
         }
+    }
+
+    pub(super) fn standard(&self, resource: Resource) -> Kind {
+        Kind::Standard(ResourceType { resource, settings: self.settings() })
+    }
+
+    fn settings(&self) -> &'static Settings {
+        self.run().configured.get().map_or(Settings::DEFAULT, |configured| configured.settings)
     }
 
     /// Finds a type of the built-in package or of a parameterized one by its token.
@@ -62,8 +63,12 @@ impl Provider {
 
     /// Returns a lookup by CloudFormation type name, which prefers a parameterized package's version of a type.
     pub(super) fn cfn_type_index(&self) -> impl Fn(&str) -> Option<Resource> + Send + Sync + use<> {
-        let (packages, built_in) = (self.run().packages.clone(), self.catalog.resource_by_cfn_type);
-        move |name| packages.find_type(name).map(|ty| ty.resource).or_else(|| built_in(name))
+        let run = self.run();
+        let (packages, built_in, registry) =
+            (run.packages.clone(), self.catalog.resource_by_cfn_type, run.registry.clone());
+        move |name| {
+            packages.find_type(name).map(|ty| ty.resource).or_else(|| built_in(name)).or_else(|| registry.known(name))
+        }
     }
 
     /// Returns a type's CloudFormation schema as JSON.
@@ -74,14 +79,7 @@ impl Provider {
         }
     }
 
-    pub(super) fn lifecycle<'a>(
-        &'a self,
-        resource_type: ResourceType,
-        configured: Option<&'a Configured>,
-    ) -> Lifecycle<'a> {
-        Lifecycle::new(resource_type, self, configured.map(Configured::records))
-    }
-
+    /// The error for a token that the registry cannot supply.
     pub(super) fn unknown_token(&self, noun: &str, token: &str) -> Status {
         Status::not_found(match token.split_once(':').and_then(|(name, _)| self.run().packages.get(name)) {
             Some(package) => format!(
@@ -89,10 +87,12 @@ impl Provider {
                  `pulumi package add` again with the type's schema",
                 package.version
             ),
-            None => format!(
-                "{noun} {token} not found in version {VERSION} of the aws-native plugin; check the spelling. {}",
-                newer::type_advice()
-            ),
+            None => match unsupported_types::find(token) {
+                Some(unsupported) => format!("{noun} {token} not found: {}", unsupported.advice()),
+                None => format!(
+                    "{noun} {token} not found in version {VERSION} of the aws-native plugin; check the spelling"
+                ),
+            },
         })
     }
 }

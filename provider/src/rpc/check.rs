@@ -2,15 +2,21 @@
 
 use std::fs::File;
 use std::io::{self, Read as _};
+use std::sync::atomic::Ordering;
 
 use aws::clock;
 use aws::config::IgnoredRules;
 use lifecycle::Absence;
+use lifecycle::change::kept::KEPT_VALUE_RULE;
 use lifecycle::diagnostics::{newer, unsupported_types};
 use lifecycle::inputs::assets;
+use lifecycle::inputs::undeclared::{self, Origin};
 use lifecycle::inputs::validate::rules::{Layout, Subject};
-use lifecycle::model::requests::{CheckRequest, CheckResult, EngineNaming, EngineNamingMode, FailureKind, Settings};
+use lifecycle::model::requests::{
+    CheckFailure, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, FailureKind, Settings,
+};
 use lifecycle::state::stored::{annotations, listed};
+use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
 use protocol::pulumirpc::check_request::AutonamingOptions;
 use protocol::pulumirpc::check_request::autonaming_options::Mode;
@@ -18,14 +24,17 @@ use tonic::Status;
 use value::{Map, Urn, Value};
 
 use super::configuration::check_failure;
+use super::resolved::Stored;
 use super::{Provider, decode, pb, status};
 use crate::resources::{Kind, custom, extension, object};
 use crate::stack::{ForceDestroy, composite_ids};
 
 impl Provider {
-    pub(super) async fn check_resource(&self, request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
+    pub(super) async fn check_resource(&self, mut request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
         let urn = decode::urn(&request.urn)?;
-        let kind = self.kind(urn.type_token(), "resource")?;
+        let stored = Stored::take(&mut request.news, &mut None, &mut request.olds);
+        let mut resolved = self.resolve(&urn, "resource", stored).await?;
+        let kind = resolved.kind;
         let run = self.run();
         run.packages.note_use(urn.type_token());
 
@@ -52,6 +61,10 @@ impl Provider {
         // The Delete of `lumirpc` carries no state, so there the input stays unknown.
         let force_destroy = (!self.is_lumi).then(|| ForceDestroy::take(kind, &mut check.news));
         ForceDestroy::take(kind, &mut check.olds);
+
+        resolved.prefer_built_in(&check.news, &check.olds);
+        let registry_failure = resolved.cover(&check.urn, &check.news, &check.olds).await;
+        let kind = resolved.kind;
 
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
@@ -88,7 +101,7 @@ impl Provider {
                 let absent =
                     region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
                 self.warn(&request.urn, unsupported_types::warning(*resource_type).as_slice()).await;
-                let lifecycle = self.lifecycle(resource_type, configured);
+                let lifecycle = resolved.lifecycle(resource_type, configured);
                 if let Some((stack, plan)) = stack.zip(replaced) {
                     let checked = lifecycle.check(&mut check.clone(), settings, absent).map_err(failed)?;
                     let decision = Box::pin(stack.check_replacement(resource_type, &check.urn, plan, &checked));
@@ -117,9 +130,9 @@ impl Provider {
 
         // A new resource may have gained old inputs above, but only for its name.
         let olds = if is_new { Map::new() } else { check.olds };
+        let ignored = configured.map(|configured| &configured.configuration.stack.ignored_rules);
         // AWS has returned the inputs of an import, so it accepts them.
         if !is_import {
-            let ignored = configured.map(|configured| &configured.configuration.stack.ignored_rules);
             self.check_rules(kind, &urn, &olds, settings, ignored, &mut checked);
             if let Kind::Standard(resource_type) = kind
                 && !ignored.is_some_and(|ignored| ignored.ignores(aws::config::COMPOSITE_ID_RULE, &urn))
@@ -128,11 +141,17 @@ impl Provider {
             }
         }
         force_destroy.into_iter().for_each(|force_destroy| force_destroy.check(kind, &mut checked));
-        if matches!(kind, Kind::Standard(_))
-            && urn.type_token().starts_with("aws-native:")
-            && let Some(failure) = checked.failures.iter_mut().find(|it| matches!(it.kind, FailureKind::Unknown { .. }))
-        {
-            failure.reason += &newer::input_advice();
+        if let (Kind::Standard(resource_type), Some(cause)) = (kind, &registry_failure) {
+            match checked.failures.iter_mut().find(|it| matches!(it.kind, FailureKind::Unknown { .. })) {
+                Some(failure) => failure.reason += &newer::input_advice(cause),
+                // Under any other SDK, such a stored input has an outdated name.
+                None if run.has_newer_sdk.load(Ordering::Relaxed)
+                    && !ignored.is_some_and(|ignored| ignored.ignores(KEPT_VALUE_RULE, &urn)) =>
+                {
+                    checked.failures.extend(unknown_removal(*resource_type, &urn, &olds, &checked.inputs, cause));
+                }
+                None => {}
+            }
         }
 
         if let Some(stack) = stack {
@@ -145,7 +164,7 @@ impl Provider {
 
         self.warn(&request.urn, &checked.warnings).await;
         let failures: Vec<_> = checked.failures.into_iter().map(check_failure).collect();
-        let inputs = failures.is_empty().then(|| encode(&checked.inputs, EncodeOptions::KEEP));
+        let inputs = failures.is_empty().then(|| resolved.attach(encode(&checked.inputs, EncodeOptions::KEEP)));
         Ok(pb::CheckResponse { inputs, failures })
     }
 
@@ -175,6 +194,22 @@ impl Provider {
         let subject = Subject { cfn_type, layout, olds, strict: settings.strict, is_ignored, now: clock::now() };
         self.rules.check(subject, checked);
     }
+}
+
+/// Stops a program that drops a stored input which the type lacks: no plan would show that, and AWS would keep the value.
+fn unknown_removal(resource: Resource, urn: &Urn, olds: &Map, news: &Map, cause: &str) -> Option<CheckFailure> {
+    // A known input that goes as a whole takes its unknown parts along.
+    let is_removed_whole = |name: &str| resource.properties().get(name).is_some() && !news.contains_key(name);
+    let stored = undeclared::find(resource.properties(), olds, Origin::State);
+    let name = stored.into_iter().find(|name| !is_removed_whole(name))?;
+    let reason = format!(
+        "the program no longer sets a value in {name} that is newer than this provider. Its removal needs the type's \
+         schema from AWS, but {cause}.\n  \
+         next step: allow cloudformation:DescribeType, or leave the value in AWS by adding `{KEPT_VALUE_RULE}:{}` to \
+         `ignoreRules`",
+        urn.name()
+    );
+    Some(CheckFailure::invalid(name, reason))
 }
 
 /// The engine's naming options.

@@ -1,5 +1,6 @@
 //! CheckConfig, DiffConfig and Configure.
 
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, LazyLock};
 
 use aws::config::{self, Configuration, Connection, Credentials, Frontend, lock, protection, redaction, region};
@@ -139,6 +140,7 @@ impl Provider {
         let provider_id =
             request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
         let run = self.run();
+        run.has_newer_sdk.fetch_or(is_newer_sdk(args), Ordering::Relaxed);
         run.former_regions.add(args, true);
         run.new_resources.configure(urn.as_ref(), args);
         let _configuring = run.configured.configuring.lock().await;
@@ -260,4 +262,9 @@ impl Provider {
 
 pub(super) fn check_failure(failure: CheckFailure) -> pb::CheckFailure {
     pb::CheckFailure { property: failure.property, reason: failure.reason }
+}
+
+fn is_newer_sdk(args: &Map) -> bool {
+    let parse = |version: &str| semver::Version::parse(version.trim_start_matches('v')).ok();
+    args.get("version").and_then(|version| parse(version.as_str()?)) > parse(super::VERSION)
 }

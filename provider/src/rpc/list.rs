@@ -14,12 +14,10 @@ impl Provider {
         let configured = self.configured()?;
         let failed = |failure| status::failure(failure, &None, &[&request.query]);
         let (limit, page_size) = (count("limit", request.limit)?, count("page_size", request.page_size)?);
-        let resource_type = match self.kind(&request.token, "resource") {
-            Ok(Kind::Standard(resource_type)) => resource_type,
-            Ok(Kind::Extension(_) | Kind::Custom | Kind::Object) => {
-                return Err(failed(list::unsupported(&request.token)));
-            }
-            Err(unknown) => return Err(Status::invalid_argument(unknown.message())),
+        let resolved = self.resolve_token(&request.token, "resource").await;
+        let resolved = resolved.map_err(|unknown| Status::invalid_argument(unknown.message()))?;
+        let Kind::Standard(resource_type) = resolved.kind else {
+            return Err(failed(list::unsupported(&request.token)));
         };
 
         let inputs = decode::field(&request.query, decode::INPUTS, "failed to parse List query")?;
@@ -30,8 +28,7 @@ impl Provider {
         }
 
         let request = ListRequest {
-            query: Query::new(resource_type.resource, inputs, |_| self.resource_schema(*resource_type))
-                .map_err(failed)?,
+            query: Query::new(resource_type.resource, inputs, |_| resolved.json(*resource_type)).map_err(failed)?,
             limit,
             page_size,
             continuation_token: Some(request.continuation_token.clone()).filter(|token| !token.is_empty()),

@@ -40,6 +40,7 @@ mod notices;
 mod parameterize;
 mod questions;
 mod record;
+mod resolved;
 mod resource;
 mod run;
 pub mod schema;

@@ -13,7 +13,6 @@ use tonic::Status;
 use value::Map;
 
 use super::{Field, InFlight, Provider, decode, subject};
-use crate::resources::Kind;
 
 impl Provider {
     /// Runs an RPC on the resource `urn`, and shows the API calls that it retries. The messages of all its retries get
@@ -24,10 +23,10 @@ impl Provider {
         fields: Vec<Field>,
         rpc: impl Future<Output = Result<T, Status>>,
     ) -> Result<T, Status> {
-        let kind = decode::urn(urn).and_then(|urn| self.kind(urn.type_token(), "Resource"));
-        let resource_type = if let Ok(Kind::Standard(resource_type)) = kind { Some(resource_type) } else { None };
-        let run = self.run();
+        let known = decode::urn(urn).ok().and_then(|urn| self.resource(urn.type_token()));
+        let (run, own_urn) = (self.run(), urn.to_owned());
         let redact = move |message: String| {
+            let resource_type = run.registry.recall(&own_urn).map(|schema| schema.over(known)).or(known);
             let decoded = fields.iter().map(|field| decode::optional(field, decode::RECORDED, "malformed request"));
             let maps: Vec<Map> = decoded.filter_map(Result::transpose).collect::<Result<_, _>>().ok()?;
             let keys = resource_type.iter().flat_map(|it| maps.iter().map(|map| map_keys(map, Object::of(*it))));

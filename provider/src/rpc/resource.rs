@@ -14,6 +14,7 @@ use tonic::Status;
 use value::Map;
 
 use super::configured::Configured;
+use super::resolved::{Resolved, Stored};
 use super::run::Run;
 use super::sides::{Call, Sides};
 use super::{Field, Provider, decode, diff, pb, status};
@@ -24,9 +25,11 @@ use crate::resources::object::{self, BucketObject};
 use crate::stack::{self, DeleteAction, Emptying, ForceDestroy, imports};
 
 impl Provider {
-    pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
+    pub(super) async fn diff_resource(&self, mut request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let urn = decode::urn(&request.urn)?;
-        let kind = self.kind(urn.type_token(), "Resource")?;
+        let stored = Stored::take(&mut request.news, &mut request.olds, &mut request.old_inputs);
+        let resolved = self.resolve(&urn, "Resource", stored).await?;
+        let kind = resolved.kind;
         let Sides { olds, old_inputs, news, annotations, force_destroy } =
             Sides::decode(Call::Diff, kind, &request.olds, &request.old_inputs, &request.news)?;
 
@@ -46,9 +49,9 @@ impl Provider {
                     .is_changed
         });
 
-        let failed = |failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]);
+        let failed = |failure| self.failed(failure, &resolved, &None, &[&request.news, &request.olds]);
         let result = match kind {
-            Kind::Standard(resource_type) => Ok(self.lifecycle(resource_type, configured.as_deref()).diff(&diff)),
+            Kind::Standard(resource_type) => Ok(resolved.lifecycle(resource_type, configured.as_deref()).diff(&diff)),
             Kind::Extension(extension) => extension.diff(&diff, records),
             Kind::Custom => custom::diff(&diff),
             Kind::Object => object::diff(&diff),
@@ -87,10 +90,12 @@ impl Provider {
         Ok(diff::result(&result))
     }
 
-    pub(super) async fn create_resource(&self, request: pb::CreateRequest) -> Result<pb::CreateResponse, Status> {
+    pub(super) async fn create_resource(&self, mut request: pb::CreateRequest) -> Result<pb::CreateResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
-        let kind = self.kind(urn.type_token(), "Resource")?;
+        let stored = Stored::take(&mut request.properties, &mut None, &mut None);
+        let resolved = self.resolve(&urn, "Resource", stored).await?;
+        let kind = resolved.kind;
         configured.records.steps.with(&request.urn, Step::started);
         run.unimported.check_create(&urn).map_err(|failure| status::failure(failure, &None, &[]))?;
         self.admit_create(&run, &configured, &urn).await?;
@@ -122,7 +127,7 @@ impl Provider {
         let mut result = match kind {
             Kind::Standard(resource_type) => {
                 stack
-                    .create(resource_type, self.lifecycle(resource_type, Some(&configured)), create, &mut previous)
+                    .create(resource_type, resolved.lifecycle(resource_type, Some(&configured)), create, &mut previous)
                     .await
             }
             Kind::Extension(extension) => {
@@ -136,7 +141,7 @@ impl Provider {
             stack.after_create(kind, &urn, previous, &force_destroy, &mut result);
         }
         let result =
-            result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
+            result.map_err(|failure| self.failed(failure, &resolved, &request.properties, &[&request.properties]))?;
         if !request.preview {
             configured.records.steps.with(&request.urn, Step::succeeded);
         }
@@ -149,10 +154,12 @@ impl Provider {
         })
     }
 
-    pub(super) async fn read_resource(&self, request: pb::ReadRequest) -> Result<pb::ReadResponse, Status> {
+    pub(super) async fn read_resource(&self, mut request: pb::ReadRequest) -> Result<pb::ReadResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
-        let kind = self.kind(urn.type_token(), "Resource")?;
+        let stored = Stored::take(&mut None, &mut request.properties, &mut request.inputs);
+        let mut resolved = self.resolve(&urn, "Resource", stored).await?;
+        let kind = resolved.kind;
         let mut read = ReadRequest {
             id: request.id.clone(),
             urn: urn.clone(),
@@ -160,11 +167,18 @@ impl Provider {
             inputs: decode::optional(&request.inputs, kind.decoding(), "malformed recorded inputs")?,
             timeout: decode::timeout(request.timeout),
         };
-        let failed = |failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]);
-
-        let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
         let is_import = imports::is_import(&read);
         let reads_entry = imports::reads_entry(&read);
+        let force_destroy = read.inputs.as_mut().map(|inputs| ForceDestroy::take(kind, inputs));
+        // Without the registry, the refresh keeps the inputs that the type lacks.
+        if let Some(inputs) = &read.inputs {
+            resolved.cover(&urn, &Map::new(), inputs).await;
+        }
+        let kind = resolved.kind;
+        let failed =
+            |failure| self.failed(failure, &resolved, &request.inputs, &[&request.inputs, &request.properties]);
+
+        let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
         let is_import_step = is_import && !reads_entry;
         if is_import_step {
             configured.records.steps.with(&request.urn, Step::started);
@@ -173,7 +187,6 @@ impl Provider {
         configured.identify(&run).await;
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
-        let force_destroy = read.inputs.as_mut().map(|inputs| ForceDestroy::take(kind, inputs));
         let was_listed = read.inputs.as_ref().is_some_and(listed::is_marked);
         let mut entry = None;
         if reads_entry && let Some(outputs) = &mut read.properties {
@@ -187,7 +200,7 @@ impl Provider {
         let _entry = self.inflight.enter("Read", &request.urn);
         let mut result = match kind {
             Kind::Standard(resource_type) => {
-                self.lifecycle(resource_type, Some(&configured)).read(read, &clients.cloud).await
+                resolved.lifecycle(resource_type, Some(&configured)).read(read, &clients.cloud).await
             }
             Kind::Extension(extension) => {
                 Box::pin(self.cancelable(extension.read(read, &*configured.records, &clients.cloud, &clients.services)))
@@ -256,7 +269,7 @@ impl Provider {
             Some(found) => pb::ReadResponse {
                 id: found.id,
                 properties: Some(encode(&found.properties, kind.encoding())),
-                inputs: Some(encode(&found.inputs, kind.encoding())),
+                inputs: Some(resolved.attach(encode(&found.inputs, kind.encoding()))),
                 refresh_before_update: false,
             },
         })
@@ -265,7 +278,9 @@ impl Provider {
     pub(super) async fn update_resource(&self, mut request: pb::UpdateRequest) -> Result<pb::UpdateResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
-        let kind = self.kind(urn.type_token(), "Resource")?;
+        let stored = Stored::take(&mut request.news, &mut request.olds, &mut request.old_inputs);
+        let resolved = self.resolve(&urn, "Resource", stored).await?;
+        let kind = resolved.kind;
         configured.records.steps.with(&request.urn, Step::started);
         // The retry that an error hook asks for carries the old outputs again, which lack the record of the failure.
         if let Some(outputs) = configured.records.steps.with(&request.urn, |step| step.failed_outputs(&request.id)) {
@@ -279,7 +294,7 @@ impl Provider {
             Err(error) => (sides(&None)?, Err(error)),
         };
         let failed = |failure| {
-            self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
+            self.failed(failure, &resolved, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         };
 
         configured.records.journal.settle(&request.urn, &request.id);
@@ -323,7 +338,7 @@ impl Provider {
 
         if let Kind::Standard(resource_type) = kind
             && (is_toggled || entry.has_new_region || answered.is_changed)
-            && self.lifecycle(resource_type, Some(&configured)).has_nothing_to_apply(&update)
+            && resolved.lifecycle(resource_type, Some(&configured)).has_nothing_to_apply(&update)
         {
             let mut outputs = stack.annotated(entry, &force_destroy, update.olds);
             credentials::mark(resource_type.cfn_type(), &mut outputs);
@@ -338,7 +353,7 @@ impl Provider {
         let target = Target { run: &run, configured: &configured, clients: &clients, region: entry.region() };
         let mut result = match kind {
             Kind::Standard(resource_type) => {
-                self.lifecycle(resource_type, Some(&configured)).update(update, &clients.cloud).await
+                resolved.lifecycle(resource_type, Some(&configured)).update(update, &clients.cloud).await
             }
             Kind::Extension(extension) => {
                 Box::pin(extension.update(update, &*configured.records, &clients.cloud)).await
@@ -361,11 +376,13 @@ impl Provider {
         respond(&result.map_err(failed)?)
     }
 
-    pub(super) async fn delete_resource(&self, request: pb::DeleteRequest) -> Result<(), Status> {
+    pub(super) async fn delete_resource(&self, mut request: pb::DeleteRequest) -> Result<(), Status> {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
-        let kind = self.kind(urn.type_token(), "Resource")?;
-        let failed = |failure| self.failed(failure, kind, &None, &[&request.old_inputs, &request.properties]);
+        let stored = Stored::take(&mut None, &mut request.properties, &mut request.old_inputs);
+        let resolved = self.resolve(&urn, "Resource", stored).await?;
+        let kind = resolved.kind;
+        let failed = |failure| self.failed(failure, &resolved, &None, &[&request.old_inputs, &request.properties]);
 
         let mut state = match (kind, decode::field(&request.properties, decode::RECORDED, "malformed recorded state")) {
             // A standard resource needs only its identifier, so malformed state does not prevent its deletion.
@@ -401,7 +418,7 @@ impl Provider {
         let target = Target { run: &run, configured: &configured, clients: &clients, region: entry.region() };
         let deleted = match kind {
             Kind::Standard(resource_type) => {
-                let lifecycle = self.lifecycle(resource_type, Some(&configured));
+                let lifecycle = resolved.lifecycle(resource_type, Some(&configured));
                 // Malformed inputs cannot request the emptying, and `lumirpc` sends none.
                 if let Some(container) = entry.container()
                     && !self.is_lumi
@@ -437,8 +454,8 @@ impl Provider {
     }
 
     /// The status of a failed resource operation; see [`status::failure`].
-    fn failed(&self, failure: Failure, kind: Kind, request_inputs: &Field, request: &[&Field]) -> Status {
-        let failure = match kind {
+    fn failed(&self, failure: Failure, resolved: &Resolved<'_>, inputs: &Field, request: &[&Field]) -> Status {
+        let failure = match resolved.kind {
             Kind::Standard(resource_type) => {
                 let failure = status::without_secret_keys(failure, resource_type, request);
                 match self.configured() {
@@ -448,7 +465,7 @@ impl Provider {
             }
             Kind::Extension(_) | Kind::Custom | Kind::Object => failure,
         };
-        status::failure(failure, request_inputs, request)
+        resolved.attach_to_error(status::failure(failure, inputs, request))
     }
 }
 

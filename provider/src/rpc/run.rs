@@ -19,6 +19,7 @@ use crate::functions::SecretResults;
 use crate::list::Sessions;
 use crate::packages::Packages;
 use crate::process::engine::{self, Features};
+use crate::registry::Registry;
 use crate::resources::Kind;
 use crate::resources::custom::guard::Unimported;
 use crate::stack::composite_ids::KnownIds;
@@ -33,6 +34,9 @@ pub(super) struct Run {
     pub(super) operations: CancellationToken,
     pub(super) configured: configured::Slot,
     pub(super) packages: Packages,
+    pub(super) registry: Arc<Registry>,
+    /// Whether the SDK is newer than this provider, so that the state may have inputs that only the registry knows.
+    pub(super) has_newer_sdk: AtomicBool,
     pub(super) former_regions: FormerRegions,
     /// What CheckConfig has read of the refresh by an earlier process.
     pub(super) refreshed: OnceLock<Vec<Fact>>,

@@ -1,4 +1,4 @@
-//! Adaptive client-side rate limiting of Cloud Control calls.
+//! Adaptive client-side rate limiting of the calls to Cloud Control and its registry.
 //!
 //! Callers wait in order before they enter the SDK, so the wait is cancelable and uses up neither attempts nor the
 //! request timeout. Calls with a short timeout, such as the read after a failure, do not wait. The SDK still retries
@@ -28,8 +28,9 @@ pub(crate) mod throttled_time;
 pub(crate) const READ: &str = "GetResource";
 pub(crate) const LIST: &str = "ListResources";
 pub(crate) const POLL: &str = "GetResourceRequestStatus";
+pub(crate) const DESCRIBE_TYPE: &str = "DescribeType";
 /// The API calls that are limited. Each has its own rate, so that throttled polls do not delay new operations.
-const CALLS: [&str; 6] = [READ, LIST, POLL, "CreateResource", "UpdateResource", "DeleteResource"];
+const CALLS: [&str; 7] = [READ, LIST, POLL, "CreateResource", "UpdateResource", "DeleteResource", DESCRIBE_TYPE];
 
 /// The limiter of one client. Register it as an interceptor to let it see responses; clones share their state.
 #[derive(Debug, Clone, Default)]

@@ -32,6 +32,7 @@ use crate::http::retry::RetryPolicy;
 use crate::http::user_agent::UserAgent;
 use crate::identity::rejection::{Signer, signs_with_settings};
 use crate::identity::{self, LastFailure, ServiceUrls, Session};
+use crate::rate_limit::{DESCRIBE_TYPE, RateLimiter};
 use crate::service_table::{Service, Variant};
 
 /// The slowest transfer, in bytes per second, that does not time out.
@@ -48,6 +49,7 @@ pub struct Services {
     pub(super) presigning_failure: LastFailure,
     pub(super) urls: ServiceUrls,
     keys_are_settings: bool,
+    rate_limiter: RateLimiter,
     retry_partition: RetryPartition,
     retry_policy: RetryPolicy,
 }
@@ -105,6 +107,7 @@ impl Services {
             presigning_failure: LastFailure::default(),
             urls: session.urls.clone(),
             keys_are_settings: signs_with_settings(configuration),
+            rate_limiter: session.rate_limiter.clone(),
             retry_partition: RetryPartition::custom("aws-native-services").token_bucket(token_bucket).build(),
             retry_policy: RetryPolicy::new(configuration),
         }
@@ -164,7 +167,12 @@ impl Services {
     /// Like [`Self::send`], and also returns the headers.
     pub(super) async fn exchange(&self, request: Request) -> Result<Response, ServiceError> {
         let Request { service, action, region, base_url, method, path, headers, body } = request;
-        let operation = Operation::builder()
+        let mut builder = Operation::builder();
+        if action == DESCRIBE_TYPE {
+            self.rate_limiter.acquire(action).await;
+            builder = builder.interceptor(self.rate_limiter.clone());
+        }
+        let operation = builder
             .service_name(service.name())
             .operation_name(action)
             .endpoint_url(&base_url)

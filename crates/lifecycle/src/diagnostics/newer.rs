@@ -11,7 +11,17 @@ pub fn type_advice() -> String {
     )
 }
 
-/// What follows the reason of a resource's first unknown input.
-pub fn input_advice() -> String {
-    format!(" (if it is newer than this provider, {SECTION})")
+/// What follows the reason of a resource's first unknown input, if the registry did not answer because of `cause`.
+pub fn input_advice(cause: &str) -> String {
+    format!(
+        " (if it is newer than this provider, {SECTION}; its schema needs cloudformation:DescribeType, but {cause})"
+    )
+}
+
+/// The same for an unknown type.
+pub fn registry_advice(cause: &str) -> String {
+    format!(
+        "A type that is newer than this provider needs its schema from AWS, but {cause}.\n  \
+         next step: allow cloudformation:DescribeType and cloudformation:ListTypes, or install a newer release; {SECTION}"
+    )
 }

@@ -3,4 +3,5 @@
 pub mod assets;
 pub mod autoname;
 pub(crate) mod python_keys;
+pub mod undeclared;
 pub mod validate;

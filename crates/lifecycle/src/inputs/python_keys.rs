@@ -49,7 +49,7 @@ fn visit(value: &mut Value, ty: Type, in_union: bool) {
 }
 
 /// Prefers a map to an object, because the keys of a map are data. Then prefers an object that needs no translation.
-fn arm_of(arms: TypeList, value: &Value) -> Option<Type> {
+pub(super) fn arm_of(arms: TypeList, value: &Value) -> Option<Type> {
     let Value::Object(fields) = value else { return arms.iter().find(|arm| matches!(arm, Type::Array(_))) };
     let ranked = arms.iter().filter_map(|arm| match arm {
         Type::Map(_) => Some((0, arm)),
@@ -66,7 +66,7 @@ fn declares_all(properties: Properties, object: &Map) -> bool {
 }
 
 /// Ignores the positions of underscores: Python's names have irregular ones, as in `s3_uri`, `ipv6` and `lambda_`.
-fn sdk_name(properties: Properties, key: &str) -> Option<&'static str> {
+pub(super) fn sdk_name(properties: Properties, key: &str) -> Option<&'static str> {
     if let Some(property) = properties.get(key) {
         return Some(property.name());
     }

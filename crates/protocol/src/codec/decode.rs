@@ -90,7 +90,10 @@ fn is_omitted(value: &Value, options: DecodeOptions) -> bool {
 }
 
 /// Splits a `Struct.fields` entry into key and value, which may come in either order. A missing key is empty.
-fn read_entry<'a>(bytes: &'a [u8], location: Option<&Location<'_>>) -> Result<(&'a str, Option<&'a [u8]>), Failure> {
+pub(super) fn read_entry<'a>(
+    bytes: &'a [u8],
+    location: Option<&Location<'_>>,
+) -> Result<(&'a str, Option<&'a [u8]>), Failure> {
     let mut key: &[u8] = &[];
     let mut value = None;
     let mut reader = Reader::new(bytes);
@@ -203,7 +206,7 @@ fn read_kind(bytes: &[u8]) -> Result<Option<Kind<'_>>, Reason> {
 }
 
 /// Returns the next element of the repeated field `wanted`, skipping other fields.
-fn next_of<'a>(reader: &mut Reader<'a>, wanted: u8) -> Result<Option<&'a [u8]>, Reason> {
+pub(super) fn next_of<'a>(reader: &mut Reader<'a>, wanted: u8) -> Result<Option<&'a [u8]>, Reason> {
     if let Some(field) = reader.short_field(wanted) {
         return Ok(Some(field));
     }

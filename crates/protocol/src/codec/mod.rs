@@ -15,6 +15,7 @@ mod envelope;
 mod error;
 mod location;
 mod lossless;
+mod member;
 mod options;
 mod wire;
 
@@ -22,4 +23,5 @@ pub use decode::{decode, decode_lossless, decode_value};
 pub use encode::{encode, encode_value};
 pub use envelope::SECRET_SIGNATURE;
 pub use error::CodecError;
+pub use member::{add_member, take_member};
 pub use options::{Assets, DecodeOptions, EncodeOptions, Nulls, Secrets, Unknowns};

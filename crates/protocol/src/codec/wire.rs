@@ -31,6 +31,11 @@ impl<'a> Reader<'a> {
         self.rest.is_empty()
     }
 
+    /// The number of unread bytes.
+    pub(super) fn len(&self) -> usize {
+        self.rest.len()
+    }
+
     /// The number and type of the next field.
     pub(super) fn tag(&mut self) -> Result<(u32, WireType), Reason> {
         let tag = self.varint()?;

@@ -31,7 +31,8 @@ impl Resource {
     pub(super) fn new(provider: &Arc<Provider>, token: &str, properties: &Map) -> Result<Self, Status> {
         super::route_log();
         let token = current_token(token);
-        let Kind::Standard(resource_type) = provider.kind(&token, "resource")? else {
+        let kind = provider.known_kind(&token).ok_or_else(|| provider.unknown_token("resource type", &token))?;
+        let Kind::Standard(resource_type) = kind else {
             return Err(Status::unimplemented(format!("{token} needs state that lumirpc does not store; use Pulumi")));
         };
         let type_name = token.rsplit(':').next().unwrap_or_default().to_lowercase();

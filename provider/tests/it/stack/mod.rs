@@ -26,6 +26,7 @@ mod omitted_drift;
 mod proofs;
 mod refused_deletes;
 mod regions;
+mod registry;
 mod rejected_entries;
 mod shared_items;
 mod spellings;

@@ -88,9 +88,10 @@ async fn three_reasons_why_a_type_is_missing() {
         text,
         format!(
             "resource type aws-native:test:Newer not found in version {version} of the aws-native plugin; check \
-             the spelling. A type that is newer than this provider needs a newer release, a package from \
-             `pulumi package add`, or for a new resource an ExtensionResource; see \"Newer types and inputs\" in the \
-             manual's generator.md"
+             the spelling. A type that is newer than this provider needs its schema from AWS, but `endpoints` has \
+             cloudcontrol and lacks cloudformation.\n  next step: allow cloudformation:DescribeType and \
+             cloudformation:ListTypes, or install a newer release; see \"Newer types and inputs\" in the manual's \
+             generator.md"
         )
     );
     // (c) Cloud Control does not have it.

@@ -61,6 +61,11 @@ impl Cloud {
         assert!(self.world().denied.remove(name));
     }
 
+    /// Adds a schema to the registry, which is empty at first, or replaces the one of its type.
+    pub fn publish(&self, schema: Json) {
+        self.world().schemas.insert(schema["typeName"].as_str().unwrap().to_owned(), schema);
+    }
+
     /// Makes each read return the identifier as it was requested.
     pub fn repeat_identifiers(&self) {
         self.world().repeats_identifiers = true;

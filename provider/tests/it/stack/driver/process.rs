@@ -70,7 +70,8 @@ impl Process {
             "accessKey": format!("key{}", settings.account),
             "secretKey": "secret-of-the-test",
             "skipCredentialsValidation": false,
-            "endpoints": {"cloudcontrol": url, "sts": url, "dynamodb": url, "lambda": url, "logs": url, "s3": url},
+            "endpoints": {"cloudcontrol": url, "cloudformation": url, "sts": url, "dynamodb": url,
+        "lambda": url, "logs": url, "s3": url},
         });
         json_patch::merge(&mut args, &settings.config);
         let request = pb::ConfigureRequest {

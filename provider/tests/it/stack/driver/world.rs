@@ -1,10 +1,12 @@
-//! Implements Cloud Control, STS and the calls that prove an identity.
+//! Implements Cloud Control, its registry, STS and the calls that prove an identity.
 //!
 //! Every request ends with its first response, unless it is interrupted.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
+use lifecycle::model::dynamic_type;
+use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
@@ -35,6 +37,8 @@ pub(super) struct Stored {
 pub(super) struct World {
     pub(super) resources: BTreeMap<Key, Stored>,
     serial: u32,
+    /// The registry, by type name.
+    pub(super) schemas: BTreeMap<String, Json>,
     /// By the operation, such as `create`.
     pub(super) faults: HashMap<&'static str, Fault>,
     /// Identifiers, and operations in lower case.
@@ -80,6 +84,18 @@ impl World {
                     scope[0]
                 ),
             ),
+            "describetype" => {
+                let name = request.body.split('&').find_map(|pair| pair.strip_prefix("TypeName=")).unwrap();
+                let Some(schema) = self.schemas.get(&name.replace("%3A", ":")) else {
+                    return error("TypeNotFoundException");
+                };
+                xml("DescribeType", &format!("<Schema><![CDATA[{schema}]]></Schema>"))
+            }
+            "listtypes" => {
+                let names = self.schemas.keys().filter(|_| request.body.contains("Visibility=PUBLIC"));
+                let members = names.map(|name| format!("<member><TypeName>{name}</TypeName></member>"));
+                xml("ListTypes", &format!("<TypeSummaries>{}</TypeSummaries>", String::from_iter(members)))
+            }
             "describetable" => {
                 ok(json!({"Table": {"TableId": serial(key("AWS::DynamoDB::Table", text("TableName")))}}))
             }
@@ -122,7 +138,7 @@ impl World {
             return error("AccessDeniedException");
         }
         let Some(stored) = self.resources.get(key) else { return error("ResourceNotFoundException") };
-        let resource = generated::resource_by_cfn(&key.type_name).unwrap();
+        let resource = self.metadata(&key.type_name);
         let model = without(&stored.model, resource, resource.write_only());
         let id = if self.repeats_identifiers { requested } else { key.id.as_str() };
         ok(json!({"ResourceDescription": {"Identifier": id, "Properties": model.to_string()}}))
@@ -132,7 +148,9 @@ impl World {
         let document = |field: &str| serde_json::from_str::<Json>(body[field].as_str().unwrap()).unwrap();
         let mut id = key.id.clone();
         if operation == "create" {
-            id = key.new_id(&document("DesiredState")).unwrap_or_else(|| format!("id-{:08}", self.serial + 1));
+            id = key
+                .new_id(&document("DesiredState"), self.id_property(&key.type_name))
+                .unwrap_or_else(|| format!("id-{:08}", self.serial + 1));
             key.id = with_names(&id, &key.region, &key.account);
         }
         self.writes.push(format!("{operation} {key}"));
@@ -197,14 +215,25 @@ impl World {
             _ => json!({}),
         };
         json_patch::merge(&mut model, &added);
-        model[key.id_property()] = json!(id.split('|').next());
+        model[self.id_property(type_name)] = json!(id.split('|').next());
         self.resources.insert(key, Stored { model, serial });
+    }
+
+    fn metadata(&self, type_name: &str) -> Resource {
+        let Some(schema) = self.schemas.get(type_name) else { return generated::resource_by_cfn(type_name).unwrap() };
+        let schema = cfn::ResourceSchema::from_value(schema.clone()).unwrap();
+        dynamic_type::intern(&lowering::single::metadata(&schema, &Default::default()).unwrap()).unwrap()
+    }
+
+    fn id_property(&self, type_name: &str) -> &'static str {
+        let resource = self.metadata(type_name);
+        resource.properties().get(resource.primary_identifier().get(0).unwrap()).unwrap().cfn_name()
     }
 }
 
 impl Key {
     /// The identifier that a create returns, unless it is generated. Other types get only the first part of theirs.
-    fn new_id(&self, desired: &Json) -> Option<String> {
+    fn new_id(&self, desired: &Json, id_property: &str) -> Option<String> {
         let Self { account, region, type_name, .. } = self;
         let text = |property: &str| desired[property].as_str();
         Some(match type_name.as_str() {
@@ -213,13 +242,8 @@ impl Key {
             }
             "AWS::IAM::RolePolicy" => format!("{}|{}", text("PolicyName")?, text("RoleName")?),
             "AWS::EKS::AccessEntry" => format!("{}|{}", text("PrincipalArn")?, text("ClusterName")?),
-            _ => text(self.id_property())?.to_owned(),
+            _ => text(id_property)?.to_owned(),
         })
-    }
-
-    fn id_property(&self) -> &'static str {
-        let resource = generated::resource_by_cfn(&self.type_name).unwrap();
-        resource.properties().get(resource.primary_identifier().get(0).unwrap()).unwrap().cfn_name()
     }
 }
 
@@ -252,6 +276,10 @@ fn with_names(id: &str, region: &str, account: &str) -> String {
 
 fn ok(body: Json) -> Reply {
     Reply::json(200, body.to_string())
+}
+
+fn xml(action: &str, result: &str) -> Reply {
+    Reply::json(200, format!("<{action}Response><{action}Result>{result}</{action}Result></{action}Response>"))
 }
 
 fn error(code: &str) -> Reply {
