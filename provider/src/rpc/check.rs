@@ -110,7 +110,9 @@ impl Provider {
                 lifecycle.check(&mut check, settings, absent)
             }
             Kind::Extension(extension) => {
-                extension.check(&mut check, settings, configured.map(|configured| configured.records()))
+                let records = configured.map(|configured| configured.records());
+                let sources = (!is_import).then(|| self.sources(&run, configured));
+                Box::pin(extension.check(&mut check, settings, records, sources)).await
             }
             // The converter's import lacks the bucket, which the first program supplies.
             Kind::Custom if is_import => Ok(CheckResult { inputs: check.news, failures, ..CheckResult::default() }),

@@ -52,7 +52,9 @@ impl Provider {
         let failed = |failure| self.failed(failure, &resolved, &None, &[&request.news, &request.olds]);
         let result = match kind {
             Kind::Standard(resource_type) => Ok(resolved.lifecycle(resource_type, configured.as_deref()).diff(&diff)),
-            Kind::Extension(extension) => extension.diff(&diff, records),
+            Kind::Extension(extension) => {
+                Box::pin(extension.diff(&diff, records, self.sources(&run, configured.as_deref()))).await
+            }
             Kind::Custom => custom::diff(&diff),
             Kind::Object => object::diff(&diff),
         };
@@ -203,8 +205,8 @@ impl Provider {
                 resolved.lifecycle(resource_type, Some(&configured)).read(read, &clients.cloud).await
             }
             Kind::Extension(extension) => {
-                Box::pin(self.cancelable(extension.read(read, &*configured.records, &clients.cloud, &clients.services)))
-                    .await
+                let sources = self.sources(&run, Some(&configured));
+                Box::pin(self.cancelable(extension.read(read, &*configured.records, &clients.cloud, sources))).await
             }
             Kind::Custom => custom::read(read),
             Kind::Object => {
@@ -356,7 +358,8 @@ impl Provider {
                 resolved.lifecycle(resource_type, Some(&configured)).update(update, &clients.cloud).await
             }
             Kind::Extension(extension) => {
-                Box::pin(extension.update(update, &*configured.records, &clients.cloud)).await
+                let sources = self.sources(&run, Some(&configured));
+                Box::pin(extension.update(update, &*configured.records, &clients.cloud, sources)).await
             }
             Kind::Custom => Box::pin(self.custom_resource(target).update(update)).await,
             Kind::Object => Box::pin(target.bucket_object().update(update)).await,

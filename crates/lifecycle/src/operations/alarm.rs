@@ -34,7 +34,7 @@ impl Lifecycle<'_> {
     pub(super) fn drift_note(self, id: &str, state: &StoredState, program: &Map, live: &Map) -> Option<Value> {
         let run = self.run_id()?;
         self.announce_items(id, program, live);
-        state.note(&state.unaccepted(program, live, None), &run)
+        state.note(&state.unaccepted(self.watched, program, live, None), &run)
     }
 
     pub(super) fn has_drift_note(self, olds: &Map) -> bool {
@@ -47,8 +47,8 @@ impl Lifecycle<'_> {
         let ignored = IgnoreChanges::parse(&request.ignore_changes);
         match kind {
             DiffKind::Refresh => {
-                let changes =
-                    state.unaccepted(&request.news, state.outputs(), self.run_id().as_deref()).outside(&ignored);
+                let changes = state.unaccepted(self.watched, &request.news, state.outputs(), self.run_id().as_deref());
+                let changes = changes.outside(&ignored);
                 // The engine inverts the kinds of this Diff.
                 for change in &changes.values {
                     let kind = match change.kind {
@@ -84,7 +84,7 @@ impl Lifecycle<'_> {
         ignored: &IgnoreChanges,
     ) -> Unaccepted {
         let (Some(records), Some(run_id)) = (self.records, self.run_id()) else { return Unaccepted::default() };
-        let mut changes = state.unaccepted(program, live, Some(&run_id)).outside(ignored);
+        let mut changes = state.unaccepted(self.watched, program, live, Some(&run_id)).outside(ignored);
         changes.entries.retain(|entry| !records.has_item(entry.list, id, &entry.id));
         changes
     }

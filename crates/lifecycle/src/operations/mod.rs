@@ -43,6 +43,7 @@ pub struct Lifecycle<'a> {
     resource_type: ResourceType,
     schemas: &'a dyn SchemaSource,
     records: Option<&'a dyn Records>,
+    watched: Option<Resource>,
 }
 
 /// Supplies CloudFormation schemas. Parsing one is costly, so only Check, an import and an update request it.
@@ -71,7 +72,14 @@ impl<'a> Lifecycle<'a> {
         schemas: &'a dyn SchemaSource,
         records: Option<&'a dyn Records>,
     ) -> Self {
-        Self { resource_type: resource_type.into(), schemas, records }
+        Self { resource_type: resource_type.into(), schemas, records, watched: None }
+    }
+
+    /// Lets a drift job report the omitted properties of `resource`, for a type that has CloudFormation's names and
+    /// declares only what the program sets.
+    #[must_use]
+    pub fn watching(self, resource: Option<Resource>) -> Self {
+        Self { watched: resource, ..self }
     }
 
     fn schema(self) -> Option<Arc<Schema>> {

@@ -3,25 +3,26 @@
 use std::sync::Arc;
 
 use aws::cloud_control::AwsCloud;
-use aws::services::Services;
 use cfn::{PropertyPath, ResourceSchema};
+use lifecycle::Lifecycle;
 use lifecycle::cloud::CloudControl;
 use lifecycle::inputs::validate::Schema;
 use lifecycle::model::nulls;
 use lifecycle::model::requests::{Failure, ReadRequest, ReadResult};
+use lifecycle::model::resource_type::ResourceType;
 use lifecycle::state::checkpoint;
 use value::{Map, Value};
 
 use super::definition::Definition;
 use super::state::{flatten_inputs, nest_inputs};
-use super::{Extension, TYPE};
+use super::{Extension, Sources, TYPE};
 
 impl Extension {
     pub(super) async fn import(
         self,
         request: ReadRequest,
         cloud: &AwsCloud,
-        services: &Services,
+        sources: Sources<'_>,
     ) -> Result<ReadResult, Failure> {
         let (type_name, identifier) = parse_id(&request.id)?;
         let built_in = (self.built_in)(type_name);
@@ -30,13 +31,13 @@ impl Extension {
 
         // Only declared properties become inputs, so a first read finds out which ones the resource has.
         let probe = Definition::parse(&inputs)?.untyped_metadata(&Map::new())?;
-        let Some(found) = self.read_as(probe, &inputs, request.clone(), None, None, cloud).await? else {
+        let Some(found) = Self::read_with(self.lifecycle(probe, None), &inputs, request.clone(), cloud).await? else {
             return Ok(None);
         };
         let live = found.properties.get(super::OUTPUTS).and_then(Value::as_object).cloned().unwrap_or_default();
 
         let (mut read_only, mut validator) = (Vec::new(), None);
-        match self.type_schema(type_name, services).await {
+        match self.type_schema(type_name, sources).await {
             Ok((schema, json)) => {
                 validator = Schema::parse(&json).map(Arc::new);
                 let paths =
@@ -66,7 +67,8 @@ impl Extension {
         let mut definition = Definition::parse(&inputs)?;
         definition.read_only = read_only;
         let resource = definition.untyped_metadata(&live)?;
-        let mut found = self.read_as(resource, &inputs, request, validator, None, cloud).await?;
+        let lifecycle = Lifecycle::new(ResourceType { resource, settings: self.settings }, &validator, None);
+        let mut found = Self::read_with(lifecycle, &inputs, request, cloud).await?;
         if let Some(found) = &mut found {
             let mut properties = flatten_inputs(&found.inputs);
             nulls::remove_unset_cfn(built_in, &mut properties);
@@ -77,9 +79,14 @@ impl Extension {
     }
 
     /// Returns the type's schema from the account's registry, or else the embedded one, which may be older.
-    async fn type_schema(self, type_name: &str, services: &Services) -> Result<(ResourceSchema, String), String> {
-        let json = services.describe_type(type_name).await;
-        let json = json.or_else(|error| (self.embedded_schema)(type_name).ok_or_else(|| error.to_string()))?;
+    async fn type_schema(self, type_name: &str, sources: Sources<'_>) -> Result<(ResourceSchema, String), String> {
+        let json = match (sources.describe(type_name).await, (self.embedded_schema)(type_name), sources.services) {
+            (Some(Ok(described)), ..) => described.json.clone(),
+            (_, Some(embedded), _) => embedded,
+            // An import can also use a schema that cannot be lowered.
+            (_, None, Some(services)) => services.describe_type(type_name).await.map_err(|error| error.to_string())?,
+            (_, None, None) => return Err("the provider is not configured".to_owned()),
+        };
         Ok((ResourceSchema::from_slice(json.as_bytes()).map_err(|error| error.to_string())?, json))
     }
 }

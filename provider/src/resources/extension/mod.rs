@@ -1,6 +1,7 @@
 //! Implements `ExtensionResource`, which manages any registry type by its raw CloudFormation properties.
 //!
 //! It builds metadata from the inputs and runs the lifecycle of standard resources with it.
+//! The type's own schema only [validates and watches](schemas) the properties.
 //!
 //! - A refresh updates only the keys that the program wrote. Lists, tags and IAM policy documents are compared as a
 //!   whole, so an item that someone adds to a list counts as a change.
@@ -12,7 +13,6 @@
 use std::sync::Arc;
 
 use aws::cloud_control::AwsCloud;
-use aws::services::Services;
 use lifecycle::Lifecycle;
 use lifecycle::inputs::validate::Schema;
 use lifecycle::model::nulls;
@@ -22,18 +22,22 @@ use lifecycle::model::requests::{
 };
 use lifecycle::model::resource_type::ResourceType;
 use lifecycle::records::Records;
+use lifecycle::state_keys::DRIFT;
 use metadata::view::Resource;
 use value::{Map, Unknown, Value};
 
 use super::inputs::{self, changes, field, is_unknown};
 use definition::Definition;
+use schemas::Subject;
 use state::{dropped_properties, flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
 
 mod definition;
 mod identifier;
 mod import;
+mod schemas;
 mod state;
 
+pub(crate) use schemas::Sources;
 pub(crate) use state::with_flat_state;
 
 pub(crate) const TOKEN: &str = "aws-native:index:ExtensionResource";
@@ -55,11 +59,14 @@ pub(crate) struct Extension {
 impl Extension {
     /// Validates the settings, then runs the standard Check on the properties to add a name and default tags.
     /// The second step is skipped while a setting or `properties` as a whole is unknown.
-    pub(crate) fn check(
+    ///
+    /// Without `sources`, as for the inputs that an import has read, the properties are not validated.
+    pub(crate) async fn check(
         self,
         request: &mut CheckRequest,
         settings: &Settings,
         records: Option<&dyn Records>,
+        sources: Option<Sources<'_>>,
     ) -> Result<CheckResult, Failure> {
         let inputs = std::mem::take(&mut request.news);
         let mut definition = match Definition::parse(&inputs) {
@@ -78,6 +85,9 @@ impl Extension {
         // The Go provider never sent its generated names, so AWS named those resources. They keep their names.
         definition.auto_name.take_if(|name| !request.olds.is_empty() && !olds.contains_key(&name.property));
 
+        let generated =
+            definition.auto_name.as_ref().map(|name| name.property.as_str()).filter(|name| !news.contains_key(*name));
+
         let lifecycle = self.lifecycle(definition.untyped_metadata(&news)?, records);
         let mut flat = CheckRequest {
             urn: request.urn.clone(),
@@ -87,15 +97,30 @@ impl Extension {
             naming: request.naming.clone(),
         };
         let checked = lifecycle.check(&mut flat, settings, None)?;
-        Ok(CheckResult { inputs: nest_inputs(&inputs, checked.inputs), ..checked })
+        let mut checked = CheckResult { inputs: nest_inputs(&inputs, checked.inputs), ..checked };
+        if let Some(sources) = sources {
+            let subject = Subject {
+                type_name: &definition.type_name,
+                olds: &request.olds,
+                generated,
+                is_strict: settings.strict,
+            };
+            self.validate(subject, sources, &mut checked).await;
+        }
+        Ok(checked)
     }
 
-    pub(crate) fn diff(self, request: &DiffRequest, records: Option<&dyn Records>) -> Result<DiffResult, Failure> {
+    pub(crate) async fn diff(
+        self,
+        request: &DiffRequest,
+        records: Option<&dyn Records>,
+        sources: Sources<'_>,
+    ) -> Result<DiffResult, Failure> {
         let (olds, news) = (inputs::recorded(&request.olds, request.old_inputs.as_ref())?, &request.news);
         let type_changed = !changes(&[TYPE], olds, news).is_empty();
         let mut diff = match type_changed || is_unknown(news, PROPERTIES) {
             true => DiffResult { detailed: changes(&[PROPERTIES], olds, news), ..DiffResult::default() },
-            false => self.diff_properties(request, olds, records)?,
+            false => self.diff_properties(request, olds, records, sources).await?,
         };
         if type_changed {
             diff.detailed.insert(TYPE.to_owned(), ChangeKind::UpdateReplace);
@@ -107,11 +132,12 @@ impl Extension {
         Ok(diff)
     }
 
-    fn diff_properties(
+    async fn diff_properties(
         self,
         request: &DiffRequest,
         old_inputs: &Map,
         records: Option<&dyn Records>,
+        sources: Sources<'_>,
     ) -> Result<DiffResult, Failure> {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
         let (mut definition, olds) = (Definition::parse(&request.news)?, flatten_state(&request.olds));
@@ -119,7 +145,12 @@ impl Extension {
             definition.create_only.extend(identifier::changed_parts(built_in, [&old_properties, &olds], &news));
         }
 
-        let lifecycle = self.lifecycle(definition.metadata(&[&old_properties, &news])?, records);
+        // Only the note of a refresh makes a Diff look at omitted properties.
+        let watched = match olds.contains_key(DRIFT) {
+            true => self.watched(&definition.type_name, &news, sources).await,
+            false => None,
+        };
+        let lifecycle = self.lifecycle(definition.metadata(&[&old_properties, &news])?, records).watching(watched);
         let flat = DiffRequest {
             id: request.id.clone(),
             urn: request.urn.clone(),
@@ -171,31 +202,28 @@ impl Extension {
         request: ReadRequest,
         records: &dyn Records,
         cloud: &AwsCloud,
-        services: &Services,
+        sources: Sources<'_>,
     ) -> Result<ReadResult, Failure> {
         let state = request.properties.clone().unwrap_or_default();
         let Ok(inputs) = inputs::recorded(&state, request.inputs.as_ref()) else {
-            return self.import(request, cloud, services).await;
+            return self.import(request, cloud, sources).await;
         };
-        let resource = Definition::parse(inputs)?.metadata(&[&flatten_inputs(inputs)])?;
+        let (definition, properties) = (Definition::parse(inputs)?, flatten_inputs(inputs));
+        let watched = self.watched(&definition.type_name, &properties, sources).await;
+        let lifecycle = self.lifecycle(definition.metadata(&[&properties])?, Some(records)).watching(watched);
         let settings = latest(request.inputs.as_ref(), inputs);
         let flat =
             ReadRequest { properties: Some(flatten_state(&state)), inputs: Some(flatten_inputs(settings)), ..request };
-        self.read_as(resource, settings, flat, None, Some(records), cloud).await
+        Self::read_with(lifecycle, settings, flat, cloud).await
     }
 
-    async fn read_as(
-        self,
-        resource: Resource,
+    async fn read_with(
+        lifecycle: Lifecycle<'_>,
         inputs: &Map,
         request: ReadRequest,
-        schema: Option<Arc<Schema>>,
-        records: Option<&dyn Records>,
         cloud: &AwsCloud,
     ) -> Result<ReadResult, Failure> {
-        let found = Lifecycle::new(ResourceType { resource, settings: self.settings }, &schema, records)
-            .read(request, cloud)
-            .await;
+        let found = lifecycle.read(request, cloud).await;
         Ok(found.map_err(|failure| nest_failure(inputs, failure))?.map(|found| ReadFound {
             id: found.id,
             properties: nest_state(inputs, found.properties),
@@ -208,6 +236,7 @@ impl Extension {
         request: UpdateRequest,
         records: &dyn Records,
         cloud: &AwsCloud,
+        sources: Sources<'_>,
     ) -> Result<Map, Failure> {
         let recorded = inputs::recorded(&request.olds, request.old_inputs.as_ref());
         let keeps_type = recorded.as_ref().is_ok_and(|olds| changes(&[TYPE], olds, &request.news).is_empty());
@@ -226,7 +255,9 @@ impl Extension {
 
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
         let dropped = dropped_properties(&request.olds, [&old_properties, &news]);
-        let resource = Definition::parse(&request.news)?.metadata(&[&old_properties, &news, &dropped])?;
+        let definition = Definition::parse(&request.news)?;
+        let resource = definition.metadata(&[&old_properties, &news, &dropped])?;
+        let watched = self.watched(&definition.type_name, &news, sources).await;
         let flat = UpdateRequest {
             olds: flatten_state(&request.olds),
             news,
@@ -235,7 +266,7 @@ impl Extension {
             ..request
         };
 
-        match self.lifecycle(resource, Some(records)).update(flat, cloud).await {
+        match self.lifecycle(resource, Some(records)).watching(watched).update(flat, cloud).await {
             Ok(_) if request.preview => Ok(unknown_outputs()),
             Ok(state) => Ok(nest_state(&request.news, state)),
             Err(failure) => Err(nest_failure(old_inputs, failure)),
@@ -261,7 +292,7 @@ impl Extension {
         inputs::string(inputs::recorded(state, None).ok()?, TYPE).ok()
     }
 
-    /// The program defines the type, so the embedded schema of the same name does not apply.
+    /// The program defines the type, so no schema shapes its names or patches.
     fn lifecycle(self, resource: Resource, records: Option<&dyn Records>) -> Lifecycle<'_> {
         Lifecycle::new(ResourceType { resource, settings: self.settings }, &None::<Arc<Schema>>, records)
     }

@@ -14,6 +14,7 @@ mod copies;
 mod data_guard;
 mod delete_table;
 mod driver;
+mod extension_schemas;
 mod failed_steps;
 mod failed_updates;
 mod immutable_drift;

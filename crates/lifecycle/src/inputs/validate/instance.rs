@@ -131,6 +131,10 @@ impl<'a> Members<'a> {
         self.entries.iter().map(|(name, (step, instance))| (*name, *step, instance))
     }
 
+    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = (&'a str, Step<'a>, &mut Instance<'a>)> {
+        self.entries.iter_mut().map(|(name, (step, instance))| (*name, *step, instance))
+    }
+
     /// The declared properties, unless the object is a map or free-form.
     pub(super) fn properties(&self) -> Option<Properties> {
         self.properties

@@ -35,6 +35,7 @@ mod messages;
 pub mod model;
 mod outdated;
 mod path;
+pub mod raw;
 pub mod rules;
 mod schema;
 pub(crate) mod size;

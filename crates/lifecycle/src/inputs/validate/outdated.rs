@@ -48,7 +48,7 @@ pub(super) fn violations<'a>(
 }
 
 /// Whether the node or one of its arms has the property. The SDK's object has the properties of all arms.
-fn declares(node: Node<'_>, name: &str, depth: usize) -> bool {
+pub(super) fn declares(node: Node<'_>, name: &str, depth: usize) -> bool {
     let mut arms = ["allOf", "anyOf", "oneOf"].into_iter().flat_map(|keyword| node.nodes(keyword));
     node.get("properties").is_some_and(|properties| properties.get(name).is_some())
         || depth > MAX_DEPTH

@@ -20,17 +20,15 @@ use crate::model::requests::CheckFailure;
 pub(super) fn walk(resource: Resource, inputs: &Map, schema: &Schema, generated: Option<&str>) -> Vec<Finding> {
     let Some(root) = schema.root() else { return Vec::new() };
     let instance = Instance::root(inputs, resource.properties());
-    let mut walker = Walker {
-        evaluator: Evaluator::new(),
-        path: Path::default(),
-        found: Vec::new(),
-        seen: HashSet::new(),
-        generated,
-        resource,
-        is_conditional: false,
-        selectors: Vec::new(),
-    };
+    let mut walker = Walker { generated, resource: Some(resource), ..Walker::at_path(Path::default()) };
     walker.node(&instance, root, Required::Elsewhere, 0);
+    walker.found
+}
+
+/// Returns the violations of a value that has no metadata.
+pub(super) fn walk_free_form<'a>(instance: &Instance<'a>, path: Path<'a>, root: Node<'_>) -> Vec<Finding> {
+    let mut walker = Walker::at_path(path);
+    walker.node(instance, root, Required::Elsewhere, 0);
     walker.found
 }
 
@@ -42,7 +40,7 @@ struct Walker<'a> {
     seen: HashSet<(String, String)>,
     /// A top-level property to skip.
     generated: Option<&'a str>,
-    resource: Resource,
+    resource: Option<Resource>,
     /// Whether the current node is below an arm or a condition, which describes only some of the properties.
     is_conditional: bool,
     /// The absent properties that could select another branch than those which led here.
@@ -57,6 +55,19 @@ enum Required {
 }
 
 impl<'a> Walker<'a> {
+    fn at_path(path: Path<'a>) -> Self {
+        Self {
+            evaluator: Evaluator::new(),
+            path,
+            found: Vec::new(),
+            seen: HashSet::new(),
+            generated: None,
+            resource: None,
+            is_conditional: false,
+            selectors: Vec::new(),
+        }
+    }
+
     fn node(&mut self, instance: &Instance<'a>, node: Node<'_>, reported: Required, depth: usize) {
         if matches!(instance.shape, Shape::Unknown) || !self.evaluator.try_step(depth) {
             return;
@@ -76,7 +87,7 @@ impl<'a> Walker<'a> {
             if reported == Required::Here {
                 required(node, members, instance.secret, &mut violations);
             } else if !self.is_conditional {
-                let root = (depth == 0).then_some(self.resource);
+                let root = self.resource.filter(|_| depth == 0);
                 for (name, violation) in outdated::violations(node, members, instance.secret, root) {
                     let member = members.iter().find(|(other, ..)| members.sdk_name(other) == name);
                     let subject = member.map_or(instance, |(.., member)| member);

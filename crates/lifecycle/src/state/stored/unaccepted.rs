@@ -9,11 +9,14 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use metadata::view::Resource;
 use value::{Map, Value};
 
 use super::{Creation, StoredState};
+use crate::model::dynamic_type;
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::place::unsecret_mut;
+use crate::model::resource_type::ResourceType;
 use crate::state::omitted::{self, Change};
 use crate::state::origins::Cause;
 use crate::state::reads::value_at;
@@ -56,14 +59,23 @@ impl StoredState {
     }
 
     /// The changes in `live` since the outputs were last accepted. `run` selects the note that still counts.
-    pub(crate) fn unaccepted(&self, program: &Map, live: &Map, run: Option<&str>) -> Unaccepted {
+    /// For `watched`, see [`crate::Lifecycle::watching`].
+    pub(crate) fn unaccepted(
+        &self,
+        watched: Option<Resource>,
+        program: &Map,
+        live: &Map,
+        run: Option<&str>,
+    ) -> Unaccepted {
         let mut earlier = Cow::Borrowed(&self.outputs);
         if let Some(former) = run.and_then(|run| former(self.note.as_ref(), run)) {
             earlier.to_mut().extend(former.clone());
         }
 
         let reads = Reads { earlier: &earlier, live };
-        let mut values = omitted::changes(self.resource_type, program, reads);
+        let watched = watched.filter(|_| reads.earlier != live).and_then(|it| dynamic_type::with_cfn_names(it).ok());
+        let resource = watched.unwrap_or(self.resource_type.resource);
+        let mut values = omitted::changes(ResourceType { resource, ..self.resource_type }, program, reads);
         let mut entries = self.ownership.new_access(self.resource_type, program, reads);
         // These differences may be the effects of our own unfinished write.
         values.retain(|change| !self.may_still_change(change.name()));
