@@ -93,7 +93,8 @@ enum Command {
     /// `emptyOnDelete`, and `replaceWith` with an explicit name. They are found without reading any secret. The state
     /// does not show lookups.
     ///
-    /// It warns if Pulumi would use the Go provider for a resource in the state, or if this provider lacks its type.
+    /// It warns if Pulumi would use the Go provider for a resource in the state, and names the permission for
+    /// a type or input that this provider lacks.
     /// A check that cannot run prints `not checked` and the reason. In a project, it is no failure if reading the state
     /// needs a prompt or takes over five minutes. The line `version` describes the binary that you ran, and `plugin` says
     /// if Pulumi would load another build of this provider, which is no failure either.
@@ -105,7 +106,7 @@ enum Command {
         /// The stack whose aws-native settings and state are checked [default: the current project's selected stack]
         #[arg(long, short)]
         stack: Option<String>,
-        /// Also fail if the Go provider would run, a check was skipped, the lock is pending, or the state has an unknown type
+        /// Also fail if the Go provider would run, a check was skipped, or the lock is pending
         #[arg(long)]
         strict: bool,
     },

@@ -150,7 +150,7 @@ pub(super) fn newer_than_binary(version: &Version) -> Option<String> {
     Version::parse(VERSION).is_ok_and(|own| version.cmp_precedence(&own).is_gt()).then(|| {
         format!(
             "{version} is newer than this provider's {VERSION}, so the engine warns that the plugin \"is expected to \
-             have version >={version}\"; deployments work unless they use a type or property that this provider lacks"
+             have version >={version}\"; deployments work, and read from AWS the schemas that this provider lacks"
         )
     })
 }

@@ -6,6 +6,9 @@ use std::collections::{BTreeSet, HashMap};
 
 use aws::config::inherit::default_provider_package;
 use aws::config::lock::{self, Setting};
+use lifecycle::inputs::undeclared;
+use lifecycle::model::containers::Container;
+use metadata::view;
 use semver::Version;
 use serde::Deserialize;
 use serde_json::Value as Json;
@@ -16,8 +19,8 @@ use super::plugin_cache::{is_this_provider, tolerant_version};
 use super::plugin_lookup::{Lookup, Origin, Plugin};
 use super::plugin_report::switch_advice;
 use super::project::PACKAGE;
-use crate::published_sdk;
 use crate::resources::{custom, extension, object};
+use crate::{published_sdk, registry};
 
 #[derive(Deserialize)]
 struct Export {
@@ -46,10 +49,18 @@ struct Resource {
 /// The part of a state that this plugin serves.
 pub(super) struct State {
     providers: Vec<Provider>,
-    /// The tokens of the `aws-native` resources. Those of a parameterized package start with its own name.
-    types: BTreeSet<String>,
+    /// The tokens and inputs of the `aws-native` resources. A parameterized package's tokens start with its own name.
+    resources: Vec<(String, Map)>,
     /// `None` if a record has an unexpected format, which must not fail the other checks.
     pub(super) records: Option<Records>,
+}
+
+/// The parts of a state for which a run asks the registry.
+#[derive(Default)]
+pub(super) struct Newer<'a> {
+    pub(super) types: BTreeSet<&'a str>,
+    /// A token, a dot and a top-level input.
+    pub(super) inputs: BTreeSet<String>,
 }
 
 struct Provider {
@@ -82,14 +93,26 @@ impl State {
         let used: BTreeSet<_> = references.map(|(urn, _)| urn).collect();
         let providers = resources.iter().filter_map(|it| Provider::of(it, used.contains(it.urn.as_str()))).collect();
         let own = resources.iter().filter(|it| it.custom && it.r#type.split(':').next() == Some(PACKAGE));
-        Some(Self { providers, types: own.map(|it| it.r#type.clone()).collect(), records })
+        let inputs = |it: &Resource| findings::sealed(value::json::from_json(&it.inputs)).unwrap_or_default();
+        Some(Self { providers, resources: own.map(|it| (it.r#type.clone(), inputs(it))).collect(), records })
     }
 
-    /// The tokens that are neither generated nor hand-written.
-    pub(super) fn unknown_types(&self, is_generated: impl Fn(&str) -> bool) -> Vec<&str> {
-        let is_known =
-            |token: &str| is_generated(token) || [custom::TOKEN, extension::TOKEN, object::TOKEN].contains(&token);
-        self.types.iter().map(String::as_str).filter(|token| !is_known(token)).collect()
+    /// The resources whose type, or one of whose inputs, this provider lacks, and whose records store no schema.
+    pub(super) fn newer(&self, resource_by_token: fn(&str) -> Option<view::Resource>) -> Newer<'_> {
+        let mut newer = Newer::default();
+        for (token, inputs) in self.resources.iter().filter(|(_, inputs)| !inputs.contains_key(registry::KEY)) {
+            match resource_by_token(token) {
+                Some(resource) => {
+                    let lacking = undeclared::find(resource.properties(), inputs, undeclared::Origin::State);
+                    // The provider implements this input itself.
+                    let lacking = lacking.into_iter().filter(|name| *name != Container::Bucket.input());
+                    newer.inputs.extend(lacking.map(|name| format!("{token}.{name}")));
+                }
+                None if [custom::TOKEN, extension::TOKEN, object::TOKEN].contains(&token.as_str()) => {}
+                None => _ = newer.types.insert(token),
+            }
+        }
+        newer
     }
 
     /// The inputs of each provider, by its URN.

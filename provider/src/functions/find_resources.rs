@@ -22,12 +22,17 @@ const MAX_EMPTY_PAGES: usize = 1000;
 
 pub(super) async fn find(arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {
     arguments.allow_only(&["type", "query", "properties", "tags", "limit", "maxScanned"])?;
-    let resource = context.resource(arguments.required_string("type")?)?;
+    let name = arguments.required_string("type")?;
+    let (resource, json) = match context.built_in(name) {
+        Some(resource) => (resource, None),
+        None => context.newer(name).await.map(|newer| (newer.resource, Some(newer.json.clone())))?,
+    };
+    let schema = |cfn_type: &str| json.or_else(|| (context.catalog.schema)(cfn_type));
     let limit = arguments.integer("limit", 1..=MAX_RESOURCES)?.unwrap_or(DEFAULT_LIMIT);
     let max_scanned = arguments.integer("maxScanned", 1..=MAX_RESOURCES)?.unwrap_or(DEFAULT_MAX_SCANNED.max(limit));
     let (limit, max_scanned) = (limit as usize, max_scanned as usize);
     let filter = Filter::new(resource, arguments.object("properties")?, arguments.object("tags")?)?;
-    let mut cursor = Cursor::new(Query::new(resource, arguments.object("query")?.clone(), context.catalog.schema)?);
+    let mut cursor = Cursor::new(Query::new(resource, arguments.object("query")?.clone(), schema)?);
 
     // ListResources returns little more than identifiers for most types, so filtering needs a read of each resource.
     let is_match = async |id: &str| -> Result<bool, Failure> {

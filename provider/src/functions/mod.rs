@@ -3,16 +3,20 @@
 //! Two rules apply to all of them: an argument whose value is unknown gives an empty result without a call to AWS, and
 //! a secret argument makes every value of the result secret.
 
+use std::sync::Arc;
+
 use aws::cloud_control::AwsCloud;
 use aws::identity::Session;
 use aws::partition::Partition;
 use aws::services::Services;
 use lifecycle::diagnostics::commands::ProviderFlags;
+use lifecycle::diagnostics::newer;
 use lifecycle::model::requests::{Code, Failure};
 use metadata::view::Resource;
 use value::{Map, Value};
 
 use crate::catalog::Catalog;
+use crate::registry::{LookupError, Registry, RuntimeType};
 use crate::resources::{custom, extension, object};
 use arguments::Arguments;
 pub(crate) use permissions::actions_by_operation;
@@ -37,17 +41,33 @@ pub(crate) struct Context<'a> {
     pub flags: &'a ProviderFlags,
     pub secret_results: &'a SecretResults,
     pub catalog: &'a Catalog,
+    pub registry: &'a Registry,
 }
 
 impl Context<'_> {
-    /// Finds a resource type by its Pulumi token or its CloudFormation name.
-    fn resource(&self, name: &str) -> Result<Resource, Failure> {
-        (self.catalog.resource)(name).or_else(|| (self.catalog.resource_by_cfn_type)(name)).ok_or_else(|| {
-            if [custom::TOKEN, extension::TOKEN, object::TOKEN].contains(&name) {
-                return Failure::invalid_argument(format!("{name} is not a Cloud Control type, so AWS cannot list it"));
-            }
+    /// Finds a built-in type by its Pulumi token or its CloudFormation name.
+    fn built_in(&self, name: &str) -> Option<Resource> {
+        (self.catalog.resource)(name).or_else(|| (self.catalog.resource_by_cfn_type)(name))
+    }
+
+    /// Reads a type from the registry. `name` may also be the token of its getter.
+    async fn newer(&self, name: &str) -> Result<Arc<RuntimeType>, Failure> {
+        if [custom::TOKEN, extension::TOKEN, object::TOKEN].contains(&name) {
+            return Err(Failure::invalid_argument(format!(
+                "{name} is not a Cloud Control type, so AWS cannot list it"
+            )));
+        }
+        let found = match cfn::TypeName::parse(name) {
+            Some(_) => Box::pin(self.registry.describe(name, self.services)).await,
+            None => Box::pin(self.registry.find(name, self.services)).await,
+        };
+        found.map_err(|error| {
+            let advice = match error {
+                LookupError::NotFound => String::new(),
+                LookupError::Unavailable(cause) => format!(". {}", newer::registry_advice(&cause)),
+            };
             Failure::invalid_argument(format!(
-                "unknown resource type {name:?}; use a token such as aws-native:s3:Bucket or a type name such as AWS::S3::Bucket"
+                "unknown resource type {name:?}; use a token such as aws-native:s3:Bucket or a type name such as AWS::S3::Bucket{advice}"
             ))
         })
     }
@@ -133,7 +153,7 @@ impl Function {
             Self::GetPartition => {
                 outputs([("partition", partition.name.into()), ("dnsSuffix", partition.dns_suffix.into())])
             }
-            Self::GetPermissions => permissions::policy(arguments, context)?,
+            Self::GetPermissions => Box::pin(permissions::policy(arguments, context)).await?,
             Self::GetRegion => outputs([("region", region.into())]),
             Self::GetSsmParameterList => outputs([("value", lookups::parameter_list(arguments, context).await?)]),
             Self::GetSsmParameterString => outputs([("value", lookups::parameter_string(arguments, context).await?)]),

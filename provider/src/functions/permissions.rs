@@ -23,9 +23,12 @@ const OPERATIONS: [(&str, Operation); 5] = [
 /// The provider uses these to resume an interrupted change and to cancel one that it stops waiting for.
 const RECOVERY_ACTIONS: [&str; 2] = ["cloudformation:CancelResourceRequest", "cloudformation:ListResourceRequests"];
 
+/// The provider uses these to read the schema of a type or an input that it lacks.
+const REGISTRY_ACTIONS: [&str; 2] = ["cloudformation:DescribeType", "cloudformation:ListTypes"];
+
 const FORCE_DESTROY: &str = "aws-native:s3:Bucket.forceDestroy";
 
-pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {
+pub(super) async fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {
     arguments.allow_only(&["types", "operations"])?;
     let types = arguments.strings("types")?.ok_or_else(|| missing("types"))?;
     let names = OPERATIONS.map(|(name, _)| name);
@@ -45,12 +48,17 @@ pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<
             continue;
         }
 
-        for (_, operation) in &operations {
-            let needed = match hand_written_actions(name, *operation) {
-                Some(needed) => needed.split_whitespace().collect(),
-                None => handler_actions(context.resource(name)?, *operation),
-            };
-            actions.extend(needed);
+        if hand_written_actions(name, Operation::Create).is_some() {
+            let needed = operations.iter().filter_map(|(_, operation)| hand_written_actions(name, *operation));
+            actions.extend(needed.flat_map(str::split_whitespace));
+            continue;
+        }
+
+        let (resource, registry_actions) = resource_type(name, context).await?;
+        actions.extend(registry_actions);
+        match Function::find(name, |_| Some(resource)) {
+            Some(getter) => actions.extend(function_actions(getter)),
+            None => actions.extend(operations.iter().flat_map(|(_, operation)| handler_actions(resource, *operation))),
         }
     }
     if actions.is_empty() {
@@ -62,6 +70,25 @@ pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<
     let policy =
         json!({"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": actions, "Resource": "*"}]});
     Ok(outputs([("actions", actions.into_iter().map(Value::from).collect()), ("policy", policy.to_string().into())]))
+}
+
+/// Finds a type, whose name may be followed by a dot and an input, and the actions with which the provider reads its schema.
+async fn resource_type(name: &str, context: &Context<'_>) -> Result<(Resource, &'static [&'static str]), Failure> {
+    let (name, input) = name.split_once('.').map_or((name, None), |(name, input)| (name, Some(input)));
+    let Some(built_in) = context.built_in(name) else {
+        return Ok((context.newer(name).await?.resource, &REGISTRY_ACTIONS));
+    };
+    let Some(input) = input.filter(|input| built_in.properties().get(input).is_none_or(|it| !it.input())) else {
+        return Ok((built_in, &[]));
+    };
+    let newer = context.newer(built_in.cfn_type()).await?.resource;
+    let top_level = input.split('.').next().unwrap_or(input);
+    if newer.properties().get(top_level).is_none() {
+        let inputs = Vec::from_iter(newer.properties().iter().filter(|it| it.input()).map(|it| it.name()));
+        return Err(unknown("input", top_level, &inputs));
+    }
+    // The name of a built-in type needs no list.
+    Ok((newer, &REGISTRY_ACTIONS[..1]))
 }
 
 /// Returns the sorted actions of a resource or function, for each operation that needs any.
@@ -116,11 +143,11 @@ fn hand_written_actions(name: &str, operation: Operation) -> Option<&'static str
             "lambda:InvokeFunction s3:ListBucket s3:GetObject s3:PutObject s3:DeleteObject"
         }
         (extension::TOKEN, Create) => {
-            "cloudformation:CreateResource cloudformation:GetResource \
+            "cloudformation:CreateResource cloudformation:GetResource cloudformation:DescribeType \
              cloudformation:GetResourceRequestStatus cloudformation:ListResourceRequests cloudformation:CancelResourceRequest"
         }
         (extension::TOKEN, Update) => {
-            "cloudformation:UpdateResource cloudformation:GetResource \
+            "cloudformation:UpdateResource cloudformation:GetResource cloudformation:DescribeType \
              cloudformation:GetResourceRequestStatus cloudformation:ListResourceRequests cloudformation:CancelResourceRequest"
         }
         (extension::TOKEN, Delete) => {

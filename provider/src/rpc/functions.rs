@@ -18,6 +18,7 @@ impl Provider {
             flags: &configured.records.flags,
             secret_results: &run.secret_results,
             catalog: &self.catalog,
+            registry: &run.registry,
         };
         let result = self.cancelable(function.invoke(&arguments, &context)).await;
         let result = result.map_err(|failure| status::failure(failure, &None, &[&request.args]))?;

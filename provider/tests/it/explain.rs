@@ -41,6 +41,36 @@ fn resource_page_has_every_section() {
 }
 
 #[test]
+fn type_without_a_class_is_declared_by_its_token() {
+    let typescript = "new AppInstanceResource(\"aws-native:chime:AppInstance\", \"example\", {\n";
+    let python = "pulumi.CustomResource(\"aws-native:chime:AppInstance\", \"example\", {\n";
+    let parts =
+        ["\nDECLARATION\n", typescript, " appInstanceArn: undefined,\n", python, " \"appInstanceArn\": None,\n"];
+    assert!(!check("chime:AppInstance", &parts).contains("ExtensionResource"));
+
+    for (name, token) in [
+        ("AWS::LanternDB::KMSVault", Some("aws-native:lanterndb:KmsVault")),
+        ("aws-native:lantern:Vault", Some("aws-native:lantern:Vault")),
+        // No token can declare these.
+        ("aws-native:lantern:getVault", None),
+        ("Acme::Lantern::Vault", None),
+        ("AWS::IAM::Policy", None),
+        ("AWS::Sqs::Queue", None),
+        ("sqs:Qeue", None),
+    ] {
+        let output = explain(name).output().unwrap();
+        let page = String::from_utf8(output.stdout).unwrap();
+        assert!(!output.status.success() && page.is_empty() == token.is_none(), "{name}: {page}");
+        let Some(token) = token else { continue };
+        assert!(page.contains(&format!("pulumi.CustomResource(\"{token}\"")), "{page}");
+        assert!(
+            page.contains("`cloudformation:DescribeType`") && page.contains("`cloudformation:ListTypes`"),
+            "{page}"
+        );
+    }
+}
+
+#[test]
 fn hand_written_resources_and_functions_have_pages() {
     let object = ["bucket: string (required)", "acl:", "`bucket` or `key`", "`BUCKET/KEY`", "`s3:PutObject`"];
     check("s3:BucketObject", &object);

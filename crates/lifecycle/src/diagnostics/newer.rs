@@ -2,13 +2,9 @@
 
 const SECTION: &str = "see \"Newer types and inputs\" in the manual's generator.md";
 
-/// The sentence for an unknown type. The package comes before the `ExtensionResource`, because only the package can
-/// take over a deployed resource through an alias.
+/// The sentence of a command that does not ask the registry about an unknown type.
 pub fn type_advice() -> String {
-    format!(
-        "A type that is newer than this provider needs a newer release, a package from `pulumi package add`, or for a \
-         new resource an ExtensionResource; {SECTION}"
-    )
+    format!("A program can declare a type that is newer than this provider by its token; {SECTION}")
 }
 
 /// What follows the reason of a resource's first unknown input, if the registry did not answer because of `cause`.

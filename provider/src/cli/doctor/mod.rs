@@ -10,7 +10,6 @@ mod tests;
 use std::io::Write;
 
 use anyhow::{Result, ensure};
-use lifecycle::diagnostics::newer;
 
 use self::report::Report;
 use super::plugin_cache::{PluginCache, binary_in, is_this_provider};
@@ -18,7 +17,7 @@ use super::plugin_lookup::Lookup;
 use super::project::Project;
 use super::sst::Sst;
 use super::stack::{Lock, Stack};
-use super::state::State;
+use super::state::{Newer, State};
 use super::{PROGRAM, findings, home, plugin_report, variable};
 use crate::catalog::Catalog;
 use crate::process::engine::{self, OLDEST_VERSION};
@@ -159,16 +158,23 @@ fn check_state(stack: &Stack, lookup: Option<&Lookup>, report: &mut Report<impl 
     }
 }
 
-/// Returns whether the state has a type that this provider lacks.
+/// Returns whether the state has a type that this provider lacks, and that it has not deployed yet.
 fn check_types(stack: &Stack, catalog: Catalog, report: &mut Report<impl Write>) -> bool {
     let Ok(state) = &stack.state else { return false };
-    let unknown = state.unknown_types(|token| (catalog.resource)(token).is_some()).join(", ");
-    if !unknown.is_empty() {
-        report.doubt("the state has an unknown type");
-        let finding = format!("this provider cannot update, refresh or delete these types in the state: {unknown}");
-        report.line("warning", &format!("{finding}.\n{}", newer::type_advice()));
+    let Newer { types, inputs } = state.newer(catalog.resource);
+    let names = Vec::from_iter(types.iter().copied().chain(inputs.iter().map(String::as_str)));
+    if !names.is_empty() {
+        let actions = if types.is_empty() { "" } else { ", and may need cloudformation:ListTypes" };
+        report.line(
+            "schemas",
+            &format!(
+                "this provider lacks these types or inputs of the state: {}.\n\
+                 Its first run reads them from AWS, which needs cloudformation:DescribeType{actions}",
+                names.join(", ")
+            ),
+        );
     }
-    !unknown.is_empty()
+    !types.is_empty()
 }
 
 /// Never affects the exit status: a step for the user must not fail a pipeline.

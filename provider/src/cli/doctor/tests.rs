@@ -63,6 +63,29 @@ fn resources_that_were_not_checked_say_so_and_fail_nothing() {
 }
 
 #[test]
+fn newer_type_or_input_names_a_permission_until_its_schema_is_stored() {
+    let (describe, list) = ("needs cloudformation:DescribeType", "cloudformation:ListTypes");
+    for (token, inputs, expected) in [
+        ("lantern:Vault", "{}", &["aws-native:lantern:Vault.", describe, list][..]),
+        ("sqs:Queue", r#"{"hue": "red"}"#, &["aws-native:sqs:Queue.hue.", describe]),
+        ("lantern:Vault", r#"{"__schema": "stored"}"#, &[]),
+        ("sqs:Queue", r#"{"hue": "red", "__schema": "stored"}"#, &[]),
+        ("s3:Bucket", r#"{"bucketName": "files", "forceDestroy": true, "__defaults": []}"#, &[]),
+        ("index:ExtensionResource", r#"{"type": "AWS::Lantern::Vault"}"#, &[]),
+    ] {
+        let record = format!(r#"{{"type": "aws-native:{token}", "custom": true, "inputs": {inputs}}}"#);
+        let stack = stack(Ok(Settings::default()), &format!(r#"{{"deployment": {{"resources": [{record}]}}}}"#));
+        let mut out = Vec::new();
+        let mut report = Report::new(&mut out);
+        assert_eq!(check_types(&stack, Catalog::built_in(), &mut report), expected.contains(&list));
+        assert!(!report.has_errors && report.doubts.is_empty());
+        let report = String::from_utf8(out).unwrap();
+        assert!(expected.iter().all(|part| report.contains(part)), "{report}");
+        assert_eq!((report.is_empty(), report.contains(list)), (expected.is_empty(), expected.contains(&list)));
+    }
+}
+
+#[test]
 fn protection_has_three_states() {
     for (flag, losses, expected) in [
         (None, "[]", "default: `pulumi up` needs consent to delete data, and `pulumi destroy` does not\n"),

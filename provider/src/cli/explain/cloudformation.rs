@@ -3,20 +3,8 @@
 use metadata::view::{ObjectType, Properties, Resource};
 
 use super::page::{Page, Section};
-use crate::published_sdk;
 
 const INPUTS: &str = "Inputs";
-
-/// Says so if the published SDK lacks the resource.
-pub(super) fn add_availability(page: &mut Page, resource: Resource) {
-    if let Some(version) = published_sdk::version_without(resource.token()) {
-        page.text += &format!(
-            "\n\nThe published SDK {version} lacks this type. Declare it as an `ExtensionResource`, with the \
-             CloudFormation names that `explain {}` shows, or generate an SDK.",
-            resource.cfn_type()
-        );
-    }
-}
 
 /// Gives each property its CloudFormation name, and marks the inputs that AWS requires. `path` is the selected property.
 pub(super) fn add_names(page: &mut Page, resource: Resource, path: &str, schema: Option<&str>) {

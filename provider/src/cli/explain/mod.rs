@@ -15,6 +15,7 @@ mod cloudformation;
 mod manual;
 mod markdown;
 mod page;
+mod recipe;
 mod text;
 
 #[derive(Debug, clap::Args)]
@@ -51,8 +52,16 @@ pub(super) fn run(catalog: Catalog, arguments: &Arguments, out: &mut impl Write)
 
     if let Some(argument) = &arguments.name {
         let (name, path) = argument.split_once('.').unwrap_or((argument, ""));
-        let (token, entry) =
-            package.find(catalog, name).map_err(|error| classic::answer(&package, argument).unwrap_or(error))?;
+        let (token, entry) = match package.find(catalog, name) {
+            Ok(found) => found,
+            Err(error) => {
+                // The name may also be a mistake, so the command still fails.
+                if let Some(page) = recipe::for_unknown_type(catalog, name) {
+                    writeln!(out, "{}", text::render(&page))?;
+                }
+                return Err(classic::answer(&package, argument).unwrap_or(error));
+            }
+        };
         let mut page = source.page(token, &serde_json::from_str(entry.get())?);
         for property in path.split_terminator('.') {
             source.select(&mut page, property)?;
@@ -61,7 +70,7 @@ pub(super) fn run(catalog: Catalog, arguments: &Arguments, out: &mut impl Write)
             source.add_nested_types(&mut page, usize::MAX)?;
         }
         if let Some(resource) = (catalog.resource)(token).filter(|_| path.is_empty()) {
-            cloudformation::add_availability(&mut page, resource);
+            recipe::add(&mut page, resource);
         }
         if let Some(resource) = (catalog.resource_by_cfn_type)(name) {
             cloudformation::add_names(&mut page, resource, path, (catalog.schema)(resource.cfn_type()).as_deref());

@@ -21,6 +21,7 @@ mod journal;
 mod killed;
 mod lookups;
 mod missing_types;
+mod newer_permissions;
 mod outages;
 mod outcomes;
 mod ownership;
