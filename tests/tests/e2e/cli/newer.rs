@@ -13,7 +13,7 @@ fn explain_names_the_remedies_unless_the_name_is_a_typo_or_a_classic_one() {
     assert_contains(&manual, &["\n## Newer types and inputs\n"]);
 
     for (name, expected, is_advised) in [
-        ("AWS::Lantern::Beacon", "a newer release, a package", true),
+        ("AWS::Lantern::Beacon", "newer than this provider by its token", true),
         ("aws-native:lantern:Archive", "`aws-native:events:Archive`", true),
         ("AWS::SQS::Qeue", "did you mean `aws-native:sqs:Queue`?", false),
         ("acm:Certificate", "`aws-native:certificatemanager:Certificate`", false),
@@ -50,7 +50,7 @@ mod slow {
     }
 
     #[test]
-    fn switch_and_doctor_name_only_the_types_that_this_provider_cannot_serve() {
+    fn switch_and_doctor_name_only_the_types_that_this_provider_lacks() {
         let project = Project::new();
         let import = |tokens: &[&str]| {
             let resources = Vec::from_iter(tokens.iter().enumerate().map(|(index, token)| {
@@ -75,13 +75,12 @@ mod slow {
         let unknown = ["aws-native:lantern:Beacon", "aws-native:appmesh:Mesh", "aws-native:lantern:Beacon"];
 
         import(&[&served[..], &unknown[..]].concat());
-        let warning = "these types in the state: aws-native:appmesh:Mesh, aws-native:lantern:Beacon.\n";
-        assert_contains(&project.run(&["switch", "--as", "1.84.0"], 0), &[warning, SECTION]);
-        assert_contains(&project.run(&["doctor"], 0), &[warning]);
-        assert_contains(&project.run(&["doctor", "--strict"], 1), &["--strict: the state has an unknown type\n"]);
+        let lines = ["of the state: aws-native:appmesh:Mesh, aws-native:lantern:Beacon.\n", "DescribeType"];
+        assert_contains(&project.run(&["switch", "--as", "1.84.0"], 0), &lines);
+        assert_contains(&project.run(&["doctor", "--strict"], 0), &lines);
 
         import(&served);
         let report = project.run(&["doctor", "--strict"], 0);
-        assert!(!report.contains("warning"), "{report}");
+        assert!(!report.contains("warning") && !report.contains("DescribeType"), "{report}");
     }
 }
