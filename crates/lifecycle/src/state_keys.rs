@@ -22,7 +22,7 @@ pub(crate) const ORIGINALS: &str = "__originals";
 pub(crate) const GUARDED: &str = "__guarded";
 
 /// The note of a refresh about the changes that only a plain refresh accepts.
-pub const DRIFT: &str = "__drift";
+pub(crate) const DRIFT: &str = "__drift";
 
 /// Starts a key in the engine's inputs, which ends in the number of items that a program has in its shared lists.
 pub(crate) const LISTED: &str = "__listed";

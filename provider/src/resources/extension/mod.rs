@@ -22,7 +22,7 @@ use lifecycle::model::requests::{
 };
 use lifecycle::model::resource_type::ResourceType;
 use lifecycle::records::Records;
-use lifecycle::state_keys::DRIFT;
+use lifecycle::state::stored::StoredState;
 use metadata::view::Resource;
 use value::{Map, Unknown, Value};
 
@@ -146,7 +146,7 @@ impl Extension {
         }
 
         // Only the note of a refresh makes a Diff look at omitted properties.
-        let watched = match olds.contains_key(DRIFT) {
+        let watched = match StoredState::has_any_note(&olds) {
             true => self.watched(&definition.type_name, &news, sources).await,
             false => None,
         };

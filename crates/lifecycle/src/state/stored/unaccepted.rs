@@ -53,6 +53,11 @@ impl Unaccepted {
 }
 
 impl StoredState {
+    /// Whether any refresh has left a note in `stored`.
+    pub fn has_any_note(stored: &Map) -> bool {
+        stored.contains_key(DRIFT)
+    }
+
     /// Whether a refresh of this run has left a note in `stored`, without parsing the rest.
     pub(crate) fn has_note(stored: &Map, run: impl FnOnce() -> Option<String>) -> bool {
         stored.get(DRIFT).is_some_and(|note| run().is_some_and(|run| former(Some(note), &run).is_some()))
