@@ -48,7 +48,7 @@ async fn extension_patches_what_changed_and_owns_only_what_it_declares() {
         extension.changed_paths(&updated, &json!({"type": BUCKET, "properties": unknown()})).await,
         ["properties"]
     );
-    inputs["type"] = "AWS::S3Express::DirectoryBucket".into();
+    let inputs = json!({"type": "AWS::SQS::Queue", "properties": {"Tags": inputs["properties"]["Tags"]}});
     assert_eq!(extension.diff(&updated, &inputs).await.replaces, ["type"]);
     extension.delete(&refreshed).await.unwrap();
     assert_eq!(cloud.all_resources().unwrap(), []);
