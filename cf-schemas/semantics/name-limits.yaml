@@ -4,8 +4,8 @@
 # The JSON Schema describes the fields.
 # Names that a service accepts must stay as the Go provider generates them. Services that accept uppercase but store
 # lowercase (RDS, ElastiCache, Neptune, Glue, Keyspaces) therefore belong in equality.yaml.
-# Do not repeat what those two declare (lengths, also through a $ref or an anchored pattern, and the alphabet of a
-# single-class pattern): fields without effect are reported.
+# Do not add what those two declare (lengths, also through a $ref or an anchored pattern, and the alphabet of a
+# single-class pattern). An entry can stay when they catch up with it.
 
 - { type: AWS::AmazonMQ::Configuration, property: Name, min: 1, max: 150, link: 'https://docs.aws.amazon.com/amazon-mq/latest/api-reference/configurations.html' }
 - { type: AWS::ApiGateway::Model, property: Name, separator: nothing, link: 'https://docs.aws.amazon.com/apigateway/latest/api/API_CreateModel.html' }
@@ -31,13 +31,13 @@
 - { type: AWS::ElastiCache::ServerlessCache, property: ServerlessCacheName, min: 1, max: 40, link: 'https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateServerlessCache.html' }
 - { type: AWS::ElasticLoadBalancing::LoadBalancer, property: LoadBalancerName, max: 32, link: 'https://docs.aws.amazon.com/elasticloadbalancing/2012-06-01/APIReference/API_CreateLoadBalancer.html' }
 - { type: AWS::ElasticLoadBalancingV2::LoadBalancer, property: Name, min: 1, max: 32, published: [lengths], link: 'https://docs.aws.amazon.com/elasticloadbalancing/latest/APIReference/API_CreateLoadBalancer.html' }
-- { type: AWS::ElasticLoadBalancingV2::TargetGroup, property: Name, min: 1, max: 32, published: [lengths], stated: [max], link: 'https://docs.aws.amazon.com/elasticloadbalancing/latest/APIReference/API_CreateTargetGroup.html' }
+- { type: AWS::ElasticLoadBalancingV2::TargetGroup, property: Name, min: 1, max: 32, published: [lengths], link: 'https://docs.aws.amazon.com/elasticloadbalancing/latest/APIReference/API_CreateTargetGroup.html' }
 - { type: AWS::EventSchemas::Registry, property: RegistryName, max: 64, link: 'https://docs.aws.amazon.com/eventbridge/latest/schema-reference/v1-registries-name-registryname.html' }
 - { type: AWS::EventSchemas::Schema, property: SchemaName, max: 385, link: 'https://docs.aws.amazon.com/eventbridge/latest/schema-reference/v1-registries-name-registryname-schemas-name-schemaname.html' }
-- { type: AWS::IAM::Role, property: RoleName, min: 1, max: 64, published: [lengths], stated: [min, max], link: 'https://docs.aws.amazon.com/IAM/latest/APIReference/API_CreateRole.html' }
+- { type: AWS::IAM::Role, property: RoleName, min: 1, max: 64, published: [lengths], link: 'https://docs.aws.amazon.com/IAM/latest/APIReference/API_CreateRole.html' }
 - { type: AWS::IoTEvents::AlarmModel, property: AlarmModelName, min: 1, max: 128, link: 'https://docs.aws.amazon.com/iotevents/latest/apireference/API_CreateAlarmModel.html' }
-- { type: AWS::Lambda::Alias, property: Name, min: 1, max: 128, published: [lengths], stated: [min, max], link: 'https://docs.aws.amazon.com/lambda/latest/api/API_CreateAlias.html' }
-- { type: AWS::Lambda::Function, property: FunctionName, min: 1, max: 64, published: [lengths], stated: [min], link: 'https://docs.aws.amazon.com/lambda/latest/api/API_CreateFunction.html' }
+- { type: AWS::Lambda::Alias, property: Name, min: 1, max: 128, published: [lengths], link: 'https://docs.aws.amazon.com/lambda/latest/api/API_CreateAlias.html' }
+- { type: AWS::Lambda::Function, property: FunctionName, min: 1, max: 64, published: [lengths], link: 'https://docs.aws.amazon.com/lambda/latest/api/API_CreateFunction.html' }
 - { type: AWS::Macie::CustomDataIdentifier, property: Name, max: 128, link: 'https://docs.aws.amazon.com/macie/latest/APIReference/custom-data-identifiers.html' }
 - { type: AWS::Macie::FindingsFilter, property: Name, min: 3, max: 64, link: 'https://docs.aws.amazon.com/macie/latest/APIReference/findingsfilters.html' }
 - { type: AWS::MemoryDB::Cluster, property: ClusterName, max: 40, link: 'https://docs.aws.amazon.com/memorydb/latest/APIReference/API_CreateCluster.html' }

@@ -164,7 +164,7 @@ fn names_know_their_limits() {
 }
 
 #[test]
-fn redundant_name_limits_are_reported() {
+fn name_limit_is_unused_only_without_its_property() {
     let unused = |entry: &str, properties: Value| {
         let limits = format!("- {{ type: 'AWS::Zoo::Cage', property: Name, {entry}, link: l }}");
         let definitions = json!({"Long": {"type": "string", "maxLength": 64}});
@@ -172,25 +172,12 @@ fn redundant_name_limits_are_reported() {
         let unused = run_with(semantics(&limits, NO_SETS, "[]"), [schema]).unused;
         unused.into_iter().map(|unused| unused.what).collect::<Vec<_>>().join("; ")
     };
-    let silent = || json!({"Name": {"type": "string"}});
-    let stating = || json!({"Name": {"type": "string", "minLength": 1, "maxLength": 64}});
-    let referring = || json!({"Name": {"$ref": "#/definitions/Long"}});
-    let already = |parts: &[&str]| {
-        let parts: Vec<_> = parts.iter().map(|part| format!("{part} of AWS::Zoo::Cage repeats the schema")).collect();
-        parts.join("; ")
-    };
-    assert_eq!(unused("min: 1, max: 64", silent()), "");
-    assert_eq!(unused("min: 1, max: 64", stating()), already(&["max", "min"]));
-    assert_eq!(unused("min: 1, max: 63", stating()), already(&["min"]));
-    assert_eq!(unused("separator: dash", silent()), already(&["separator"]));
-    // A published limit must affect one of the two metadata formats.
-    assert_eq!(unused("min: 1, max: 64, published: [lengths]", stating()), already(&["max", "min"]));
-    assert_eq!(unused("max: 64, published: [lengths]", silent()), "");
-    assert_eq!(unused("max: 64, published: [lengths]", referring()), "");
-    assert_eq!(unused("max: 64", referring()), already(&["max"]));
-    // `stated` is allowed only for lengths that the schema declares.
-    assert_eq!(unused("min: 1, max: 64, published: [lengths], stated: [min, max]", stating()), "");
-    assert_eq!(unused("max: 64, stated: [max]", silent()), "the schema of AWS::Zoo::Cage does not state max");
+    let stating = || json!({"Name": {"type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[a-z_]+$"}});
+    assert_eq!(unused("min: 1, max: 64, letters: lower, separator: underscore", stating()), "");
+    assert_eq!(unused("min: 1, max: 64, published: [lengths]", stating()), "");
+    assert_eq!(unused("max: 64", json!({"Name": {"$ref": "#/definitions/Long"}})), "");
+    let renamed = json!({"Label": {"type": "string"}});
+    assert_eq!(unused("max: 64", renamed), "no schema generates names for Name of AWS::Zoo::Cage");
 }
 
 const NO_SETS: &str = "rules: []";
@@ -295,10 +282,7 @@ fn unused_entries_have_locations() {
     let unused: Vec<String> = output.unused.iter().map(ToString::to_string).collect();
     assert_eq!(
         unused,
-        [
-            "names.yaml:1:3: max of AWS::Zoo::Cage repeats the schema; fix or remove the entry",
-            "names.yaml:2:3: no schema generates names for Name of AWS::Zoo::Gate; fix or remove the entry",
-        ]
+        ["names.yaml:2:3: no schema generates names for Name of AWS::Zoo::Gate; fix or remove the entry",]
     );
 }
 

@@ -90,11 +90,13 @@ fn refresh_finds_new_rules_and_lists_the_changes() {
         assert!(messages.contains(warning), "{messages}");
     }
     let output = read("generated/rules.tsv");
-    assert_eq!(Vec::from_iter(output.lines().map(|line| &line[..2])), ["E1", "E2", "E4"]);
+    assert_eq!(Vec::from_iter(output.lines().map(|line| &line[..2])), ["E1", "E2", "E3", "E4"]);
     let report = read("generated/report/changes.md");
-    let changes = "- E2 (Names): changed\n- E4 (Names): new\n- E5 (Names): omitted: its own code may skip findings\n\
+    let changes = "- E2 (Names): changed\n\
+                   - E3 (no longer in the package): kept as accepted at AWS::Some::Thing/Name until E5 is reviewed\n\
+                   - E4 (Names): new\n- E5 (Names): omitted: its own code may skip findings\n\
                    - E6 (Names): omitted: it is a list that ages\n- E7 (Names): omitted: AWS accepts it\n";
-    assert!(report.contains(changes) && report.contains("- E3: removed") && !report.contains("E1"), "{report}");
+    assert!(report.contains(changes) && !report.contains("E1"), "{report}");
 
     // AWS's own archives have no rules.
     write(&checkout.join("schemas/a.json"), schema("AWS::Some::Thing", "Name").as_bytes());
@@ -102,4 +104,74 @@ fn refresh_finds_new_rules_and_lists_the_changes() {
     assert!(!messages.contains("rules.yaml"), "{messages}");
     assert_eq!(read("generated/rules.tsv"), "");
     assert!(read("generated/report/changes.md").contains("- all rules are absent"));
+}
+
+/// Accepts the rules E1 and E2, which check the same name.
+fn accepted_checkout() -> TempDir {
+    let folder = TempDir::new().unwrap();
+    fs::create_dir_all(folder.path().join("cf-schemas/overlays")).unwrap();
+    pin(folder.path(), &[("E1", json!({"pattern": "^a"}), ""), ("E2", json!({"pattern": "^b"}), "")]);
+    succeed(folder.path(), &["accept"]);
+    folder
+}
+
+const CODE: &str = "    def validate(self): pass";
+
+#[test]
+fn rule_keeps_its_accepted_form_until_it_is_reviewed() {
+    let folder = accepted_checkout();
+    let checkout = folder.path();
+    let read = |path: &str| fs::read_to_string(checkout.join(path)).unwrap();
+    let accepted = read("generated/rules.tsv");
+    pin(checkout, &[("E1", json!({"pattern": "^c"}), CODE), ("E2", json!({"pattern": "^d"}), CODE)]);
+    succeed(checkout, &["generate"]);
+    let report = read("generated/report/changes.md");
+    assert!(report.contains("- E1 (Names): kept as accepted: its own code may skip findings"), "{report}");
+
+    // Accepting the refresh is not a review.
+    succeed(checkout, &["accept"]);
+    let messages = succeed(checkout, &["generate", "--strict", "--without-docs"]);
+    assert!(messages.contains("E1 keeps its accepted form until it is reviewed"), "{messages}");
+    assert_eq!(read("generated/rules.tsv"), accepted);
+
+    write(&checkout.join("cf-schemas/rules.yaml"), b"reviewed: [E1]\nomitted: {E2: AWS accepts it}");
+    let messages = succeed(checkout, &["generate"]);
+    assert!(!messages.contains("rules.yaml"), "{messages}");
+    assert_eq!(read("generated/rules.tsv"), "E1\tAWS::Some::Thing/Name\t{\"pattern\":\"^c\"}\n");
+}
+
+#[test]
+fn location_that_moves_to_an_unreviewed_rule_stays_checked() {
+    let folder = accepted_checkout();
+    let checkout = folder.path();
+    let read = || fs::read_to_string(checkout.join("generated/rules.tsv")).unwrap();
+    // E1 moves to another property, E2 disappears, and E3 takes their location.
+    let (moved, heir) = (module("E1", "E1.json", "").replace("/Name", "/Size"), module("E3", "E1.json", CODE));
+    let files = [
+        ("some/rules/resources/E1.py", moved.as_str()),
+        ("some/rules/resources/E3.py", heir.as_str()),
+        ("some/schemas/extensions/thing/E1.json", "{}"),
+    ];
+    pin_with(checkout, &[("a.json", &schema("AWS::Some::Thing", "Name"))], &files);
+    let expected = "E1\tAWS::Some::Thing/Size\t{}\nE1\tAWS::Some::Thing/Name\t{\"pattern\":\"^a\"}\n\
+                    E2\tAWS::Some::Thing/Name\t{\"pattern\":\"^b\"}\n";
+    for command in ["accept", "generate"] {
+        let messages = succeed(checkout, &[command]);
+        assert!(messages.contains("E3 is omitted until it is reviewed"), "{messages}");
+        assert_eq!(read(), expected, "{command}");
+    }
+
+    write(&checkout.join("cf-schemas/rules.yaml"), b"reviewed: [E3]");
+    succeed(checkout, &["generate"]);
+    assert_eq!(read(), "E1\tAWS::Some::Thing/Size\t{}\nE3\tAWS::Some::Thing/Name\t{}\n");
+    let report = fs::read_to_string(checkout.join("generated/report/changes.md")).unwrap();
+    assert!(report.contains("- E2: removed"), "{report}");
+}
+
+#[test]
+fn damaged_accepted_form_is_an_error() {
+    let folder = accepted_checkout();
+    write(&folder.path().join("cf-schemas/inventory/_rule-forms.txt"), b"# Forms\nE1\tAWS::Some::Thing/Name\t{\"pat");
+    let (has_succeeded, _, error) = run(folder.path(), &["generate"]);
+    assert!(!has_succeeded && error.contains("_rule-forms.txt:2: expected a rule; restore it"), "{error}");
 }

@@ -6,6 +6,7 @@
 //! | Read a rule's name, data file and locations from the string literals of its Python module | `python` |
 //! | Omit or adjust it, by `cf-schemas/rules.yaml` | `select` |
 //! | Reduce its schema to the keywords that `crates/lifecycle/src/inputs/validate/rules` evaluates | `schema` |
+//! | Keep its accepted form if the new one needs a review | `kept` |
 //!
 //! Rules that relate several resources, have a list for each region or have an `enum` of more than 24 values are
 //! omitted. So are cfn-lint's warnings and advice (`W` and `I`), apart from the runtime dates, because AWS may accept
@@ -16,15 +17,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, anyhow, bail};
 use codegen::emit::OutputFile;
 use codegen::source::yaml;
 
 use super::files::read_optional;
 use super::selection::Selection;
 use super::workspace::{INVENTORY, Workspace};
+use kept::Forms;
 use select::{Corrections, Rule};
 
+mod kept;
 mod python;
 mod schema;
 mod select;
@@ -37,6 +40,8 @@ pub const CORRECTIONS: &str = "cf-schemas/rules.yaml";
 pub const SOURCES: &str = "rule-sources.json";
 /// The accepted rules in an inventory folder.
 const ACCEPTED: &str = "_rules.txt";
+/// The accepted lines of the output in an inventory folder. Older inventories have none.
+const FORMS: &str = "_rule-forms.txt";
 
 /// The rules of a run, by name.
 #[derive(Debug, Default)]
@@ -60,8 +65,12 @@ impl Rules {
             Some(text) => yaml::read(CORRECTIONS, &text)?,
             None => Corrections::default(),
         };
+        let path = workspace.inventory().join(FORMS);
+        let text = read_optional(&path)?.unwrap_or_default();
+        let accepted = Forms::parse(&text)
+            .map_err(|line| anyhow!("{}:{line}: expected a rule; restore it from version control", path.display()))?;
         let mut warnings = Vec::new();
-        let by_name = select::select(&files, &corrections, &mut warnings);
+        let by_name = select::select(&files, &corrections, &accepted, &mut warnings);
         if let Some(usable) = usable {
             warnings.extend(select::unusable_locations(&by_name, &corrections, usable));
         }
@@ -73,18 +82,29 @@ impl Rules {
         self.by_name.iter().flatten()
     }
 
-    pub fn output(&self) -> OutputFile {
-        OutputFile::new(OUTPUT, String::from_iter(self.iter().map(|(_, rule)| rule.lines.as_str())))
+    fn lines(&self) -> String {
+        self.iter().map(|(_, rule)| rule.lines.as_str()).collect()
     }
 
-    /// The file that makes these the accepted rules. A checkout that never had rules gets none.
-    pub fn accepted(&self, workspace: &Workspace) -> Option<OutputFile> {
-        let mut text = "# Written by `make accept`: each rule's digest, or the reason to omit it.\n".to_owned();
-        for (name, rule) in self.iter() {
-            let _ = writeln!(text, "{name}\t{}", rule.state);
+    pub fn output(&self) -> OutputFile {
+        OutputFile::new(OUTPUT, self.lines())
+    }
+
+    /// The files that make these the accepted rules. A checkout that never had rules gets none.
+    pub fn accepted(&self, workspace: &Workspace) -> Vec<OutputFile> {
+        if self.iter().next().is_none() && !workspace.inventory().join(ACCEPTED).exists() {
+            return Vec::new();
         }
-        let is_needed = self.iter().next().is_some() || workspace.inventory().join(ACCEPTED).exists();
-        is_needed.then(|| OutputFile::new(format!("{INVENTORY}/{ACCEPTED}"), text))
+        let mut states = "# Written by `make accept`: each rule's digest, or the reason to omit it.\n".to_owned();
+        for (name, rule) in self.iter() {
+            let _ = writeln!(states, "{name}\t{}", rule.state);
+        }
+        let forms =
+            format!("# Written by `make accept`: the forms that the rules keep until a review.\n{}", self.lines());
+        Vec::from(
+            [(ACCEPTED, states), (FORMS, forms)]
+                .map(|(name, text)| OutputFile::new(format!("{INVENTORY}/{name}"), text)),
+        )
     }
 
     /// One line for each rule that differs from those of an inventory folder. Older inventories record none.
@@ -106,7 +126,7 @@ impl Rules {
         for (name, rule) in rules {
             let change = match before.remove(name.as_str()) {
                 Some(state) if state == rule.state => continue,
-                _ if rule.lines.is_empty() => rule.state.as_str(),
+                _ if rule.lines.is_empty() || rule.is_kept => rule.state.as_str(),
                 Some(_) => "changed",
                 None => "new",
             };

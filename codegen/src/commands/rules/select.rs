@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};
 
+use super::kept::{self, Forms, Unreviewed};
 use super::python::{self, Declaration};
 use super::schema;
 
@@ -55,14 +56,16 @@ struct Adjustment {
 }
 
 /// A rule of the package.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Rule {
     pub title: String,
     /// Its lines of the output; empty if it is omitted.
     pub lines: String,
-    /// Its digest, or the reason to omit it.
+    /// Its digest, or the reason to omit it or to keep its accepted form.
     pub state: String,
-    /// The resource types that its lines name.
+    /// Whether some of its lines are accepted ones, which stay until a review.
+    pub is_kept: bool,
+    /// The resource types that the package's form of it names.
     types: BTreeSet<String>,
 }
 
@@ -73,15 +76,21 @@ enum Omission {
 }
 
 /// Returns the package's rules by name.
-pub fn select(files: &Files, corrections: &Corrections, warnings: &mut Vec<String>) -> BTreeMap<String, Rule> {
+pub fn select(
+    files: &Files,
+    corrections: &Corrections,
+    accepted: &Forms<'_>,
+    warnings: &mut Vec<String>,
+) -> BTreeMap<String, Rule> {
     let mut rules = BTreeMap::new();
+    let mut unreviewed = Vec::new();
     for (_, source) in files.iter().filter(|(path, _)| path.ends_with(".py")) {
         let Some(mut declaration) = python::declaration(source) else { continue };
         add_successors(&mut declaration.locations, corrections);
         let result = lines(&declaration, source, files, corrections);
         let Declaration { name, title, has_code, locations, .. } = declaration;
         if let Err(Omission::NeedsReview(reason)) = &result {
-            warnings.push(format!("{name} is omitted until it is reviewed: {reason}"));
+            unreviewed.push(Unreviewed { name: name.clone(), reason: one_line(reason), locations: locations.clone() });
         }
 
         let rule = match result {
@@ -90,11 +99,10 @@ pub fn select(files: &Files, corrections: &Corrections, warnings: &mut Vec<Strin
                 let code = if has_code { source.as_str() } else { "" };
                 let digest = Sha256::digest(format!("{lines}{code}"));
                 let types = locations.iter().map(|location| type_of(location).to_owned()).collect();
-                Rule { title, lines, state: hex::encode(&digest[..6]), types }
+                Rule { title, lines, state: hex::encode(&digest[..6]), is_kept: false, types }
             }
             Err(Omission::Intended(reason) | Omission::NeedsReview(reason)) => {
-                let reason = Vec::from_iter(reason.split_whitespace()).join(" ");
-                Rule { title, lines: String::new(), state: format!("omitted: {reason}"), types: BTreeSet::new() }
+                Rule { title, state: format!("omitted: {}", one_line(&reason)), ..Rule::default() }
             }
         };
         rules.insert(name, rule);
@@ -103,6 +111,7 @@ pub fn select(files: &Files, corrections: &Corrections, warnings: &mut Vec<Strin
     let adjusted = corrections.adjusted.iter().flat_map(|row| &row.rules);
     let named = corrections.omitted.keys().chain(&corrections.reviewed).chain(adjusted);
     warnings.extend(named.filter(|name| !rules.contains_key(*name)).map(|name| format!("there is no rule {name}")));
+    warnings.extend(kept::restore(&mut rules, &unreviewed, accepted));
     rules
 }
 
@@ -124,6 +133,10 @@ pub fn unusable_locations(
         }
     }
     warnings
+}
+
+fn one_line(text: &str) -> String {
+    Vec::from_iter(text.split_whitespace()).join(" ")
 }
 
 fn type_of(location: &str) -> &str {

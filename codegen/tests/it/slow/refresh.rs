@@ -229,7 +229,7 @@ fn report_opens_with_the_worst_changes() {
 fn obsolete_entries_do_not_block_a_refresh() {
     let fixture = Fixture::new();
     fixture.overlay("{op: replace, path: /properties/Size/type, value: integer}");
-    let limit = "[{type: 'AWS::Some::Thing', property: Name, max: 9, link: l}]";
+    let limit = "[{type: 'AWS::Some::Thing', property: Gone, max: 9, link: l}]";
     for (file, text) in [("name-limits", limit), ("sets", "rules: []"), ("equality", "[]")] {
         fixture.write(&format!("cf-schemas/semantics/{file}.yaml"), text);
     }

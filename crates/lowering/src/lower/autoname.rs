@@ -45,8 +45,6 @@ pub(crate) struct Rules {
     /// Constraints used at run time, which add the referenced definition, the pattern, the API's limits and the
     /// whole limit.
     pub complete: AutoName,
-    /// Messages about parts of the limit that repeat the schema or are wrongly listed as `stated`.
-    pub faults: Vec<String>,
 }
 
 pub(crate) fn rules(schema: &ResourceSchema, candidate: &Candidate<'_>, limit: Option<&NameLimit>) -> Rules {
@@ -58,14 +56,11 @@ pub(crate) fn rules(schema: &ResourceSchema, candidate: &Candidate<'_>, limit: O
         form: NameForm::default(),
     };
     let mut complete = declared(schema, candidate);
-    let mut faults = Vec::new();
     if let Some(limit) = limit {
-        let effective = limit.publish(&mut published);
-        let mut redundant = limit.complete(&mut complete);
-        redundant.retain(|part| !effective.contains(part));
-        faults = limit.faults(&redundant);
+        limit.publish(&mut published);
+        limit.complete(&mut complete);
     }
-    Rules { published, complete, faults }
+    Rules { published, complete }
 }
 
 /// Returns the constraints that the schema and the service's API declare.

@@ -23,7 +23,7 @@ use crate::package::tokens::Names;
 use crate::package::{FunctionSpec, PropertySpec, ResourceSpec, Token, TypeDefinition, TypeSpec};
 use crate::source::error::LowerError;
 use crate::source::semantics::name_limits::NameLimit;
-use crate::source::semantics::{Effects, Semantics, Unused};
+use crate::source::semantics::{Effects, Semantics};
 use cfn::ResourceSchema;
 use cfn::naming::{has_acronym, lower_acronyms, to_cfn, to_sdk};
 use cfn::path::top_level_sdk_name;
@@ -317,15 +317,9 @@ fn auto_name(
     let limits = &semantics.name_limits;
     let is_match = |limit: &NameLimit| limit.cfn_type == schema.type_name.as_str() && limit.property == found.cfn_name;
     let position = limits.entries.iter().position(|entry| is_match(&entry.value));
-    let entry = position.and_then(|position| limits.entries.get(position));
-    let limit = entry.map(|entry| &entry.value);
-    let rules = autoname::rules(schema, found, limit);
+    let limit = position.and_then(|position| limits.entries.get(position)).map(|entry| &entry.value);
     effects.name_limits.extend(position);
-    let unused = entry.into_iter().flat_map(|entry| {
-        rules.faults.iter().map(|what| Unused { place: entry.place(&limits.file), what: what.clone() })
-    });
-    effects.redundant.extend(unused);
-    Some(rules)
+    Some(autoname::rules(schema, found, limit))
 }
 
 /// Returns the `irreversibleNames` of the Go provider's metadata.

@@ -1,7 +1,6 @@
 //! Service behavior that the schemas omit, from the [`FILES`] in `cf-schemas/semantics/`.
 //!
-//! It affects only the runtime metadata. An entry without effect is reported as [`Unused`], so that it is removed once
-//! the schemas catch up.
+//! It affects only the runtime metadata. An entry that matches no property is reported as [`Unused`].
 
 pub mod equality;
 pub mod name_limits;
@@ -61,8 +60,6 @@ pub(crate) struct Effects {
     pub set_exceptions: BTreeSet<usize>,
     /// Rule index, and index into the rule's names followed by its paths.
     pub equality: BTreeSet<(usize, usize)>,
-    /// Parts of entries that repeat the schema, or that wrongly claim to.
-    pub redundant: BTreeSet<Unused>,
 }
 
 impl Effects {
@@ -71,7 +68,6 @@ impl Effects {
         self.sets.extend(other.sets);
         self.set_exceptions.extend(other.set_exceptions);
         self.equality.extend(other.equality);
-        self.redundant.extend(other.redundant);
     }
 }
 
@@ -121,7 +117,7 @@ impl Semantics {
 
     /// Returns the entries without effect, sorted by location.
     pub(crate) fn unused(&self, effects: &Effects) -> Vec<Unused> {
-        let mut unused = effects.redundant.clone();
+        let mut unused = BTreeSet::new();
         for (index, entry) in self.name_limits.entries.iter().enumerate() {
             if !effects.name_limits.contains(&index) {
                 let what =
