@@ -109,6 +109,9 @@ def derive(schema: Json, name: str, models: Models) -> Row:
     has_max = 0 < high < node.get("maxLength", UNLIMITED) and allows_length(searched, high + 1)
     # Cloud Control only searches for a schema's pattern, but the service matches it against the whole name.
     stated = "|".join(map(re.escape, shape.get("enum", []))) or shape.get("pattern") or searched or ""
+    # A pattern that only excludes a prefix would match no whole name, and the type would get no generated one.
+    if re.fullmatch(r"\^\(\?![^()]*\)", stated):
+        stated += ".*"
     pattern = CORRECTIONS.get(schema["typeName"]) or repair(stated)
     has_pattern = pattern and is_stricter(stated, searched) and is_stricter(pattern, searched)
     source = member.source if member and (has_min or has_max or "pattern" in shape) else "schema"
