@@ -18,7 +18,7 @@ pub(super) async fn get(resource: Resource, arguments: Arguments<'_>, context: &
     let Some(mut outputs) = to_outputs(resource, &id, read(resource, &id, context).await)? else {
         return Err(not_found(&format!("resource not found: no {} {id:?}", resource.cfn_type()), context));
     };
-    credentials::mark(resource.cfn_type(), &mut outputs);
+    credentials::mark_result(resource, &mut outputs);
     // A resource renames properties that Pulumi reserves (`Id` is `awsId`). A function's result does not.
     let result_name =
         |name: String| resource.properties().get(&name).map_or(name, |property| to_sdk(property.cfn_name()));

@@ -6,16 +6,17 @@
 
 use std::collections::HashSet;
 
-use lifecycle::model::dynamic_type;
+use lifecycle::model::{coverage, dynamic_type};
 use metadata::model::{self, Handlers, ObjectType, Property, Type};
 use metadata::view::Resource;
 
 pub(crate) fn graft(base: Resource, newer: Resource) -> Resource {
     let (known, newer) = (base.to_model(), newer.to_model());
     let mut grafted = known.clone();
+    coverage::freeze(&mut grafted);
 
     // The newer object types follow the known ones, so that an added property can refer to them.
-    let offset = u32::try_from(known.types.len()).unwrap_or(u32::MAX);
+    let offset = u32::try_from(grafted.types.len()).unwrap_or(u32::MAX);
     let moved = |properties: &[Property]| -> Vec<Property> {
         properties.iter().map(|it| Property { ty: shifted(&it.ty, offset), ..it.clone() }).collect()
     };
@@ -244,15 +245,14 @@ mod tests {
 
         #[test]
         fn schema_without_anything_new_changes_no_built_in_type() {
-            let changed = generated::resources().step_by(3).filter(|base| {
+            for base in generated::resources().step_by(3) {
                 let json = (Catalog::built_in().schema)(base.cfn_type()).unwrap();
-                let Some(newer) = lower(serde_json::from_str(&json).unwrap()) else { return false };
-                let (known, mut grafted) = (base.to_model(), graft(*base, newer).to_model());
-                assert!(grafted.types.len() > known.types.len() || newer.object_types().is_empty(), "{}", known.token);
+                let Some(newer) = lower(serde_json::from_str(&json).unwrap()) else { continue };
+                let (known, mut grafted) = (base.to_model(), graft(base, newer).to_model());
+                assert!(grafted.types.len() > known.types.len(), "{}", known.token);
                 grafted.types.truncate(known.types.len());
-                grafted != known
-            });
-            assert_eq!(Vec::from_iter(changed.map(Resource::token)), [""; 0]);
+                assert_eq!(grafted, known);
+            }
         }
     }
 }

@@ -4,7 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use cfn::ResourceSchema;
 use lifecycle::inputs::validate::Schema;
-use lifecycle::model::dynamic_type;
+use lifecycle::model::{coverage, dynamic_type};
 use lowering::SkipReason;
 use metadata::view::Resource;
 use value::Value;
@@ -40,7 +40,8 @@ impl RuntimeType {
     }
 
     fn lower(json: String, stored: String) -> Result<Self, SkipReason> {
-        let model = lowering::single::metadata(&ResourceSchema::from_slice(json.as_bytes())?, &SEMANTICS)?;
+        let mut model = lowering::single::metadata(&ResourceSchema::from_slice(json.as_bytes())?, &SEMANTICS)?;
+        coverage::mark_uncovered(&mut model);
         let resource =
             dynamic_type::intern(&model).map_err(|error| SkipReason::Unavailable { reason: error.to_string() })?;
         Ok(Self { resource, json, stored, validator: OnceLock::new(), extended: OnceLock::new() })

@@ -2,6 +2,7 @@
 
 pub mod containers;
 pub mod convert;
+pub mod coverage;
 pub mod detector;
 pub mod dynamic_type;
 pub mod existence;

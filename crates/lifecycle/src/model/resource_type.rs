@@ -41,8 +41,3 @@ impl Deref for ResourceType {
 pub fn is_extension(token: &str) -> bool {
     token.ends_with(":ExtensionResource")
 }
-
-/// Whether a type token is that of a generated type of this package, which the built-in tables cover.
-pub(crate) fn is_built_in(token: &str) -> bool {
-    token.starts_with("aws-native:") && !is_extension(token)
-}

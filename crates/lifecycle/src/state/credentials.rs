@@ -8,9 +8,9 @@ use metadata::view::{Resource, Type};
 use value::{Map, Value};
 
 use super::secrets::wrap;
-use crate::model::detector;
 use crate::model::place::{Object, Place, Shape};
-use crate::model::resource_type::{is_built_in, is_extension};
+use crate::model::resource_type::is_extension;
+use crate::model::{coverage, detector};
 
 const TABLE: &str = include_str!("../../../../cf-schemas/semantics/credentials.tsv");
 
@@ -31,35 +31,47 @@ pub(crate) fn mark_inputs(resource: Resource, inputs: &mut Map) {
     mark(resource.cfn_type(), inputs);
     let has_name = |members: &Map| members.keys().any(|name| detector::is_credential_name(name));
     if has_name(inputs) || inputs.values().any(|input| input.any(&|part| part.as_object().is_some_and(has_name))) {
-        mark_declared(inputs, Object::of(resource), resource.token());
+        mark_declared(inputs, Object::of(resource), resource);
     }
 }
 
-fn mark_declared(members: &mut Map, object: Object, token: &str) {
+/// Marks the credentials in the result of a lookup.
+pub fn mark_result(resource: Resource, outputs: &mut Map) {
+    mark(resource.cfn_type(), outputs);
+    if coverage::is_partial(resource) {
+        mark_declared(outputs, Object::of(resource), resource);
+    }
+}
+
+fn mark_declared(members: &mut Map, object: Object, resource: Resource) {
     for (name, value) in members {
         if let (Some(_), place) = object.member(name) {
-            mark_named(name, value, place, token);
+            mark_named(name, value, place, resource);
         }
     }
 }
 
 /// `name` is that of the property, also for an element of its list.
-fn mark_named(name: &str, value: &mut Value, place: Place, token: &str) {
+fn mark_named(name: &str, value: &mut Value, place: Place, resource: Resource) {
     match (place.shape(value), &mut *value) {
-        (Shape::Declared(object), Value::Object(members)) => mark_declared(members, object, token),
+        (Shape::Declared(object), Value::Object(members)) => mark_declared(members, object, resource),
         (Shape::Items(element), Value::Array(items)) => {
-            items.iter_mut().for_each(|item| mark_named(name, item, element, token));
+            items.iter_mut().for_each(|item| mark_named(name, item, element, resource));
         }
         // An `ExtensionResource` declares no nested properties, so their spelling has to tell them from data.
-        (Shape::Entries(entries), Value::Object(members)) if is_extension(token) && place.tags.is_none() => {
+        (Shape::Entries(entries), Value::Object(members)) if is_extension(resource.token()) && place.tags.is_none() => {
             for (key, member) in members.iter_mut().filter(|(key, _)| is_pascal_case(key)) {
-                mark_named(key, member, entries.entry(key), token);
+                mark_named(key, member, entries.entry(key), resource);
             }
         }
         // The table has every readable credential of a built-in type, and lacks the harmless inputs with such a name.
-        (_, Value::String(_))
-            if matches!(place.ty, Type::Enum(_)) || (is_built_in(token) && !place.is_write_only()) => {}
-        (_, Value::String(text)) if detector::is_named_credential(name, text) => wrap(value),
+        (_, Value::String(text))
+            if !matches!(place.ty, Type::Enum(_))
+                && detector::is_named_credential(name, text)
+                && (place.is_write_only() || !coverage::covers(resource, name)) =>
+        {
+            wrap(value);
+        }
         _ => {}
     }
 }

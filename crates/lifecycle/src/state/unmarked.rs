@@ -18,9 +18,9 @@ use value::{Map, Value};
 use super::secrets::wrap;
 use super::write_only::is_all_write_only;
 use crate::diagnostics::redact;
+use crate::model::coverage;
 use crate::model::detector::Detector;
 use crate::model::place::{Object, Place, lookup};
-use crate::model::resource_type::is_built_in;
 
 /// A shorter secret is part of other strings by chance.
 const MIN_COPY_LENGTH: usize = 8;
@@ -78,9 +78,9 @@ impl Known<'_> {
     /// An id is never encrypted, and `credentials.tsv` has the plain outputs of built-in types. A needless mark on those
     /// would spread to every resource that refers to them.
     fn may_be_credential(self, name: &str, live: &Map) -> bool {
-        let is_plain_output = is_built_in(self.resource.token())
-            && self.resource.properties().get(name).is_some_and(|property| !property.input())
-            && live.get(name).is_some_and(|value| value.as_str().is_some());
+        let is_plain_output = self.resource.properties().get(name).is_some_and(|property| !property.input())
+            && live.get(name).is_some_and(|value| value.as_str().is_some())
+            && coverage::covers(self.resource, name);
         !is_plain_output && !self.resource.primary_identifier().contains(name)
     }
 }

@@ -42,7 +42,7 @@ fn repository_schema() -> Json {
     let text = json!({"type": "string"});
     let filters = json!({"type": "array", "insertionOrder": false, "items": text});
     let added = json!({
-        "properties": {"GlowARNs": filters, "GlowZone": text},
+        "properties": {"GlowARNs": filters, "GlowZone": text, "GlowPassword": text},
         "definitions": {"ImageScanningConfiguration": {"properties": {"GlowDepth": {"type": "integer"}}}},
     });
     json_patch::merge(&mut schema, &added);
@@ -184,6 +184,16 @@ fn new_input_is_deployed_and_removed_and_then_the_schema_goes() {
     stack.up(&scanned(Json::Null)).changes_nothing();
     assert!(!stack.current().inputs.contains_key(KEY));
     assert_eq!(calls(&stack), [1, 0]);
+}
+
+#[test]
+fn credential_in_a_new_input_is_encrypted_and_an_ordinary_value_is_not() {
+    let program = repository().with("glowPassword", json!("correct horse")).with("glowZone", json!("east"));
+    let mut stack = deployed(&program);
+    let entry = stack.current();
+    for values in [&entry.inputs, &entry.outputs] {
+        assert!(values["glowPassword"].is_secret() && !values["glowZone"].is_secret());
+    }
 }
 
 #[test]
