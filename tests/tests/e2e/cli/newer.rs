@@ -25,12 +25,13 @@ fn explain_names_the_remedies_unless_the_name_is_a_typo_or_a_classic_one() {
 }
 
 #[tokio::test]
-async fn unknown_input_names_the_section_unless_it_has_another_explanation() {
+async fn input_that_the_registry_lacks_too_is_not_called_newer() {
     let cloud = Cloud::start().unwrap();
     let provider = Provider::start_with(cloud.url(), json!({}), &[]).await;
     let bucket = provider.resource("s3:Bucket");
     for inputs in [json!({"recallDepth": 3}), json!({"loggingConfiguration": {"recallDepth": 3}})] {
-        assert_error(bucket.check(&json!({}), &inputs).await, SECTION);
+        let error = assert_error(bucket.check(&json!({}), &inputs).await, "recallDepth");
+        assert!(!error.message().contains("generator.md"), "{error:?}");
     }
     let error = format!("{:?}", bucket.check(&json!({}), &json!({"arn": "a"})).await.unwrap_err());
     assert!(error.contains("read-only output") && !error.contains("generator.md"), "{error}");
