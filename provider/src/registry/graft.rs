@@ -45,6 +45,8 @@ pub(crate) fn graft(base: Resource, newer: Resource) -> Resource {
     }
     grafted.property_transforms.extend(newer.property_transforms.iter().filter(|(path, _)| is_new(path)).cloned());
     grafted.property_transforms.sort_by(|one, other| one.0.cmp(&other.0));
+    // A schema can name a path that neither version declares.
+    grafted.property_transforms.dedup_by(|one, other| one.0 == other.0);
     grafted.equality.extend(newer.equality.iter().filter(|(path, _)| is_new(path)).cloned());
     grafted.equality.sort_by(|one, other| one.0.cmp(&other.0));
 

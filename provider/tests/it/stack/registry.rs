@@ -157,7 +157,7 @@ fn errors_distinguish_a_denied_registry_from_a_wrong_name() {
 
     stack.cloud.deny("describetype");
     stack.up(&vault()).fails_with(&["AccessDenied", ACTION, "newer release"]).writes(&[]);
-    stack.up(&glowing()).fails_with(&["unknown property glowArns", "AccessDenied", ACTION]).writes(&[]);
+    stack.up(&glowing()).fails_with(&["unknown property glowArns", "AccessDenied", ACTION, "generator.md"]).writes(&[]);
 }
 
 #[test]
@@ -308,6 +308,21 @@ fn damaged_schema_stops_every_command_until_the_registry_replaces_it() {
         stack.cloud.deny("describetype");
         stack.assert_destroys();
     }
+}
+
+#[test]
+fn schema_in_the_first_format_still_opens() {
+    let state: Json =
+        serde_json::from_str(include_str!("../../../../tests/states/schema-format-1/state.json")).unwrap();
+    let stored = state["deployment"]["resources"].as_array().unwrap().last().unwrap()["inputs"][KEY].as_str().unwrap();
+    let mut stack = deployed(&vault());
+    stack.current().inputs.insert(KEY.to_owned(), stored.into());
+
+    stack.up(&vault()).changes_nothing();
+    assert_eq!(stack.current().inputs[KEY].as_str(), Some(stored));
+    stack.up(&vault().with("kmsKeyId", json!("key"))).succeeds().writes(&["delete wicks", "create wicks"]);
+    assert_eq!(stack.cloud.model("wicks")["KMSKeyId"], "key");
+    stack.assert_destroys();
 }
 
 #[test]
