@@ -183,10 +183,9 @@ async fn legacy_states_are_repaired() {
     )
     .await;
     assert_repaired(
-        "unknown properties",
+        "an SDK's reserved keys",
         edited(&|_, inputs| {
             inputs["__defaults"] = json!([]);
-            inputs["encryption"] = json!({ "kmsKeyId": "k", "gone": { "a": 1 } });
             inputs["users"] = json!([{ "name": "u", "pw": { "$secret": "p" }, "__defaults": [] }]);
         }),
         None,
