@@ -5,6 +5,7 @@ use heck::ToSnakeCase;
 /// The endings of the names of credentials. They include the credentials that AWS's API models mark as `sensitive`.
 const CREDENTIALS: &[&str] = &[
     "accesskey",
+    "activationcode",
     "activationkey",
     "apikey",
     "apikeyvalue",
@@ -18,6 +19,7 @@ const CREDENTIALS: &[&str] = &[
     "connectionstring",
     "credential",
     "credentials",
+    "devicespecifickey",
     "licensekey",
     "nwkkey",
     "nwksenckey",

@@ -76,6 +76,25 @@ fn variables_are_secret_by_name_or_unless_plainly_harmless() {
 }
 
 #[test]
+fn activation_code_and_device_key_are_credentials_but_what_describes_them_is_not() {
+    for (name, expected) in [
+        ("ActivationCode", true),
+        ("GatewayActivationCode", true),
+        ("DeviceSpecificKey", true),
+        ("ActivationId", false),
+        ("ActivationCodeExpiry", false),
+        ("ActivationStatusCode", false),
+        ("CountryCode", false),
+        ("DeviceSpecificKeyId", false),
+        ("DeviceSpecificName", false),
+        ("DeviceKey", false),
+    ] {
+        // The type declares none of them, and the value shows nothing.
+        assert_eq!(has_secret("SQS::Queue", &json!({name: "summer"})), expected, "{name}");
+    }
+}
+
+#[test]
 fn count_of_tokens_is_harmless_but_a_numeric_credential_is_not() {
     for (name, value, expected) in [
         ("MAX_TOKENS", "1024", false),
