@@ -19,7 +19,7 @@ use crate::model::place::Object;
 use crate::model::requests::{ChangeKind, DiffRequest, DiffResult};
 use crate::model::resource_type::ResourceType;
 use crate::operations::advice;
-use crate::state::stored::StoredState;
+use crate::state::stored::{StoredState, undeclared};
 
 /// Starts the warning about an update that AWS can only sometimes apply in place.
 pub const MAY_NEED_REPLACEMENT: &str = "AWS may reject the change";
@@ -47,12 +47,15 @@ impl Lifecycle<'_> {
 
         let name_origin = self.name_origin(&request.urn, &request.news);
         let old_inputs = request.old_inputs.as_ref();
+        let declared =
+            old_inputs.and_then(|old| undeclared::without_unchanged(old, &request.news, Object::of(resource)));
+        let (old_inputs, news) = declared.as_ref().map_or((old_inputs, &request.news), |[old, new]| (Some(old), new));
         let sides = Sides::new(
             resource_type,
             &request.urn,
             &request.olds,
             old_inputs,
-            &request.news,
+            news,
             name_origin,
             &request.ignore_changes,
         );

@@ -16,12 +16,14 @@ use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::redact::Secrets;
 use crate::inputs::validate::Schema;
 use crate::model::convert;
+use crate::model::place::Object;
 use crate::model::requests::{Code, Failure, ReadFound, ReadRequest, ReadResult};
 use crate::model::resource_type::ResourceType;
 use crate::model::status::FailedStatus;
 use crate::operations::advice::held_stack::{self, Unfinished};
 use crate::operations::advice::{self, collision, failed_status, unfinished};
 use crate::state::import;
+use crate::state::stored::undeclared::Undeclared;
 use crate::state::stored::{Creation, StoredState};
 
 impl Lifecycle<'_> {
@@ -40,7 +42,10 @@ impl Lifecycle<'_> {
     pub async fn read(self, request: ReadRequest, cloud: &impl CloudControl) -> Result<ReadResult, Failure> {
         let resource_type = self.resource_type;
         let ReadRequest { id, urn, properties, inputs, timeout } = request;
-        let mut state = StoredState::parse(resource_type, &properties.unwrap_or_default(), inputs.as_ref());
+        let properties = properties.unwrap_or_default();
+        let undeclared = Undeclared::find(Object::of(resource_type), &properties, inputs.as_ref());
+        let mut state = StoredState::parse(resource_type, &properties, inputs.as_ref());
+        drop(properties);
         if let Some(inputs) = &inputs {
             state.mark_secrets(inputs);
         }
@@ -51,12 +56,15 @@ impl Lifecycle<'_> {
         };
         let Some(Found { id, state, not_read }) = found else { return Ok(None) };
         let inputs = inputs.unwrap_or_default();
-        let inputs = if not_read.is_some() && !inputs.is_empty() { inputs } else { state.engine_inputs(&inputs) };
+        let mut inputs = if not_read.is_some() && !inputs.is_empty() { inputs } else { state.engine_inputs(&inputs) };
         let message = not_read.or_else(|| match state.is_missing() {
             true => Some(unfinished::missing(&id)),
             false => (state.creation() == Creation::Failed).then(|| unfinished::FAILED_CREATE.to_owned()),
         });
-        let properties = state.serialize();
+        let mut properties = state.serialize();
+        if let Some(undeclared) = undeclared {
+            undeclared.restore(&mut properties, &mut inputs);
+        }
         match message {
             Some(message) => Err(Failure::InitFailed { id, properties, inputs, message }),
             None => Ok(Some(ReadFound { id, properties, inputs })),

@@ -65,6 +65,11 @@ pub fn canonical_inputs<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
     Section::Inputs.normalize(members, object)
 }
 
+/// [`canonical_inputs`] for one value.
+pub(super) fn canonical_input(value: &Value, place: Place) -> Value {
+    Section::Inputs.normalize_value(value, place)
+}
+
 /// The part of the state to normalize.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Section {
@@ -194,7 +199,7 @@ fn under_secret(value: &Value, normalize: impl FnOnce(&Value) -> Value) -> Value
 }
 
 /// Returns the only declared property that matches `name` case-insensitively.
-fn declared_name(name: &str, object: Object) -> Option<&'static str> {
+pub(super) fn declared_name(name: &str, object: Object) -> Option<&'static str> {
     let matches_name = |other: &str| other.eq_ignore_ascii_case(name);
     let mut found =
         object.properties.iter().filter(|property| matches_name(property.name()) || matches_name(property.cfn_name()));

@@ -22,6 +22,7 @@ mod suppressed_edits;
 mod tests;
 mod transitions;
 pub(crate) mod unaccepted;
+pub(crate) mod undeclared;
 mod unsent;
 
 use std::collections::BTreeSet;

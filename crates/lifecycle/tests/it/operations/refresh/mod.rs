@@ -13,6 +13,7 @@ use crate::operations::values::{props, state, urn};
 use crate::support::calls::{diff, read};
 
 mod nested;
+mod undeclared;
 
 /// Refreshes a recorded state.
 pub async fn refreshed(resource: Resource, properties: Map, live: Json) -> ReadFound {
