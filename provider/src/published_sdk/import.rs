@@ -7,13 +7,17 @@ use std::collections::BTreeSet;
 
 use lifecycle::model::union;
 use metadata::view::{Properties, Resource, Type};
+use semver::Version;
 use value::{Map, Value};
 
-use super::missing::{Missing, SDK_VERSION};
+use super::missing::{self, Missing, SDK_VERSION};
 
-/// Removes the inputs that the SDK lacks. Returns a warning if there are any, or if it lacks the whole type.
+/// Removes the inputs that `sdk` is known to lack. Returns a warning if there are any, or if it lacks the whole type.
 /// `token` is the one that the import names, which may be the resource's alias.
-pub(crate) fn omit_missing(token: &str, resource: Resource, inputs: &mut Map) -> Option<String> {
+pub(crate) fn omit_missing(sdk: &Version, token: &str, resource: Resource, inputs: &mut Map) -> Option<String> {
+    if !missing::describes(sdk) {
+        return None;
+    }
     let missing = Missing::load();
     if missing.lacks_resource(token) {
         return Some(format!(
@@ -64,6 +68,33 @@ impl Walk {
                 value.each_child_mut(|child| self.visit(child, element.get(), &format!("{path}[*]")));
             }
             _ => {}
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn table_applies_only_up_to_its_own_version() {
+        let import = |sdk: &str, token: &str, inputs: &mut Map| {
+            omit_missing(&Version::parse(sdk).unwrap(), token, generated::resource(token).unwrap(), inputs)
+        };
+        for (sdk, lacks) in
+            [("1.9.0", true), ("1.84.0", true), ("1.85.0", false), ("1.89.0", false), ("1.100.0", false)]
+        {
+            let mut inputs = Map::from(["isLogging", "recursiveLogging"].map(|name| (name.to_owned(), true.into())));
+            let warning = import(sdk, "aws-native:cloudtrail:Trail", &mut inputs);
+            assert_eq!(
+                (inputs.contains_key("isLogging"), inputs.contains_key("recursiveLogging")),
+                (true, !lacks),
+                "{sdk}"
+            );
+            assert_eq!(warning.map(|it| it.contains("lacks: recursiveLogging;")), lacks.then_some(true), "{sdk}");
+
+            let warning = import(sdk, "aws-native:ecr:PublicRepository", &mut Map::new());
+            assert_eq!(warning.map(|it| it.contains("has no class")), lacks.then_some(true), "{sdk}");
         }
     }
 }

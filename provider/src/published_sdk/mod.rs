@@ -4,10 +4,11 @@
 //! SDK, an import outside a YAML project omits the inputs listed in [`missing`], and the schema replaces the types listed
 //! there. The schema keeps every resource and input, because YAML programs use them without an SDK.
 //!
-//! The table describes one SDK version, whichever the project uses. A newer SDK may have the omitted inputs, and an
-//! older one may lack printed names. A new value of an enum that the SDK has is printed as it is, and needs a newer
-//! SDK. A binary that runs from `PATH`, or under one of this provider's own versions, omits nothing, as a generated SDK
-//! needs.
+//! The table describes one SDK version. Under a newer one, an import omits nothing, as with the Go provider. The schema
+//! then still replaces the types that no SDK up to that version has gained, which are nearly all listed enums. So both a
+//! newer and an older SDK may lack a printed name. A new value of an enum that the SDK has is printed as it is, and needs a
+//! newer SDK. A binary that runs from `PATH`, or under one of this provider's own versions, changes nothing, as a
+//! generated SDK needs.
 
 use std::path::Path;
 
@@ -20,9 +21,9 @@ pub(crate) mod schema;
 /// This provider's patch numbers start here.
 const FIRST_OWN_PATCH: u64 = 1000;
 
-/// Whether the directory of `program`, in the plugin cache or in a project, is named for a version of the Go provider.
-pub(crate) fn is_served_by(program: &Path) -> bool {
-    program.parent().and_then(directory_version).is_some_and(|version| has_version(&version))
+/// The version of the Go provider for which the directory of `program` is named, in the plugin cache or in a project.
+pub(crate) fn served_by(program: &Path) -> Option<Version> {
+    program.parent().and_then(directory_version).filter(has_version)
 }
 
 /// The version in the name of a plugin's directory.
@@ -66,7 +67,7 @@ mod tests {
             ("resource-aws-native-vnext", false),
             ("bin", false),
         ] {
-            assert_eq!(is_served_by(&Path::new(directory).join("plugin")), expected, "{directory}");
+            assert_eq!(served_by(&Path::new(directory).join("plugin")).is_some(), expected, "{directory}");
         }
     }
 }

@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::io::{self, Cursor, Read};
 
+use semver::Version;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Value as Json, json};
@@ -33,9 +34,9 @@ struct Edit {
 }
 
 impl Edits {
-    pub(crate) fn of(schema: &[u8]) -> serde_json::Result<Self> {
+    pub(crate) fn of(schema: &[u8], sdk: &Version) -> serde_json::Result<Self> {
         let Sections { functions, resources, types } = serde_json::from_slice(schema)?;
-        let (missing, references) = (Missing::load(), memchr::memmem::Finder::new(REFERENCE));
+        let (missing, references) = (Missing::from_sdk(sdk), memchr::memmem::Finder::new(REFERENCE));
         let mut edits = Vec::new();
         let getter_alias = |token: &str| {
             let (module, name) = token.rsplit_once(":get")?;
@@ -158,9 +159,24 @@ mod tests {
     use super::*;
 
     #[test]
+    fn newer_sdk_keeps_the_types_that_it_has_gained() {
+        let reference = |name: &str| json!({"$ref": format!("{REFERENCE}aws-native:{name}")});
+        let gained = reference("bedrockagentcore:PaymentManagerCustomJwtAuthorizerConfiguration");
+        let inputs = json!({"gained": gained, "lacking": reference("acmpca:PermissionActionsItem")});
+        let own =
+            json!({"functions": {}, "resources": {"a:b:C": {"inputProperties": inputs}}, "types": {}}).to_string();
+        for (minor, expected) in [(85, reference("bedrockagentcore:PaymentManagerCustomJwtAuthorizer")), (89, gained)] {
+            let edits = Edits::of(own.as_bytes(), &Version::new(1, minor, 0)).unwrap();
+            let served: Json = serde_json::from_reader(edits.apply(own.as_bytes())).unwrap();
+            let expected = json!({"gained": expected, "lacking": {"type": "string"}});
+            assert_eq!(served["resources"]["a:b:C"]["inputProperties"], expected, "{minor}");
+        }
+    }
+
+    #[test]
     fn only_references_to_missing_types_change() {
         let own = zstd::decode_all(generated::PACKAGE_SCHEMA_ZST).unwrap();
-        let edits = Edits::of(&own).unwrap();
+        let edits = Edits::of(&own, &Version::new(1, 84, 0)).unwrap();
         let (length, mut served) = (edits.length_after(own.len()), Vec::new());
         edits.apply(own.as_slice()).read_to_end(&mut served).unwrap();
         assert_eq!(served.len(), length);

@@ -68,8 +68,8 @@ pub struct Provider {
     rules: RuleSet,
     /// Whether the service is `lumirpc`, which has no journal and rolls back failed creates.
     is_lumi: bool,
-    /// Whether the plugin was started under the version of a published SDK.
-    serves_published_sdk: bool,
+    /// The version of the published SDK under which the plugin was started.
+    published_sdk: Option<semver::Version>,
     parent: Parent,
 }
 
@@ -89,7 +89,7 @@ impl Provider {
             schemas: Schemas::new(catalog.schema),
             rules: RuleSet::new(catalog.rules),
             is_lumi: false,
-            serves_published_sdk: false,
+            published_sdk: None,
             parent: Parent::UNKNOWN,
         }
     }
@@ -97,7 +97,7 @@ impl Provider {
     /// Adapts the schema and imports to the published SDKs if `program` is cached under one of their versions.
     #[must_use]
     pub fn started_as(self, program: &std::path::Path) -> Self {
-        Self { serves_published_sdk: published_sdk::is_served_by(program), ..self }
+        Self { published_sdk: published_sdk::served_by(program), ..self }
     }
 
     /// Lets the rules use the arguments of the CLI that started the plugin.
@@ -116,12 +116,12 @@ impl Provider {
         &self,
     ) -> impl Fn(pb::GetSchemaRequest) -> Result<protocol::schema::SchemaText, Status> + Send + Sync + use<> {
         let (recorder, schema) = (self.recorder.clone(), self.catalog.package_schema);
-        let (current_run, is_published) = (self.current_run.clone(), self.serves_published_sdk);
+        let (current_run, sdk) = (self.current_run.clone(), self.published_sdk.clone());
         move |request| {
             let line = recorder.line("GetSchema", &request);
             let result = schema::of_package(&current_run.get(), &request).and_then(|json| match json {
                 Some(json) => Ok(protocol::schema::SchemaText::new(json.len(), std::io::Cursor::new(json))),
-                None if is_published => schema::for_published_sdk(schema, &request),
+                None if let Some(sdk) = &sdk => schema::for_published_sdk(schema, &request, sdk),
                 None => schema::open(schema, &request),
             });
             let result = result.map_err(long_errors::fit);

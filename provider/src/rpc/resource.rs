@@ -219,10 +219,10 @@ impl Provider {
 
         if let (Kind::Standard(resource_type), Ok(Some(found))) = (kind, &mut result)
             && is_import
-            && self.serves_published_sdk
+            && let Some(sdk) = &self.published_sdk
             && !published_sdk::is_yaml_project()
         {
-            let warning = published_sdk::import::omit_missing(urn.type_token(), *resource_type, &mut found.inputs);
+            let warning = published_sdk::import::omit_missing(sdk, urn.type_token(), *resource_type, &mut found.inputs);
             self.warn(&request.urn, warning.as_slice()).await;
         }
         if entry.is_some()

@@ -30,8 +30,12 @@ pub(super) fn read(frame: &'static [u8], request: &GetSchemaRequest) -> Result<b
 }
 
 /// Like [`open`], with strings in place of references to the enums that the published SDK lacks.
-pub(super) fn for_published_sdk(frame: &'static [u8], request: &GetSchemaRequest) -> Result<SchemaText, Status> {
-    let edits = Edits::of(&read(frame, request)?).map_err(|_| Status::internal(DAMAGED))?;
+pub(super) fn for_published_sdk(
+    frame: &'static [u8],
+    request: &GetSchemaRequest,
+    sdk: &semver::Version,
+) -> Result<SchemaText, Status> {
+    let edits = Edits::of(&read(frame, request)?, sdk).map_err(|_| Status::internal(DAMAGED))?;
     // Decompressing again costs less than holding the schema while the engine reads it.
     let (length, decoder) = decoder(frame, request)?;
     Ok(SchemaText::new(edits.length_after(length), edits.apply(decoder)))
