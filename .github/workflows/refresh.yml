@@ -38,7 +38,7 @@ jobs:
           make generate SCHEMAS=latest
           if git diff --quiet cf-schemas/lock.json; then exit 0; fi
           # The report starts with the breaking changes, and a pull request's body has a size limit.
-          # Its last section must survive the cut, because no later report repeats it.
+          # The types to review must survive the cut.
           report=generated/report/changes.md stores='/^## New types that may hold data/,$'
           { sed "${stores}d" "$report" | head -c 35000; printf '\n\n'; sed -n "${stores}p" "$report" | head -c 10000; } > "$RUNNER_TEMP/changes.md"
           # A failed comparison must not hold up the refresh, and must not look like an empty one.

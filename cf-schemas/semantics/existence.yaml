@@ -52,8 +52,8 @@ organization-wide:
 #   identity: a replacement. The class is for identities and logs. A refused delete would hold back the run's later
 #             deletes, such as that of an open port.
 #   machine:  nothing.
-# `protectData: true` refuses every replacement and delete of all three. Releases add types and remove none. The change
-# report lists the new types to decide on; see docs/dev/refreshing-schemas.md.
+# `protectData: true` refuses every replacement and delete of all three. Releases add types and remove none. A type that is
+# neither here nor under `stateless` is a store too, and the change report lists it.
 stateful:
   # From cfn-lint's StatefulResources.json.
   AWS::Backup::BackupVault: store
@@ -407,3 +407,454 @@ creation-stamps:
       version: "1.0"
       body: '{"stateMachineArn": $ID, "includedData": "METADATA_ONLY"}'
     result: /creationDate
+
+# The other reviewed types, by service. They hold nothing that a replacement does not get. A type that is neither here
+# nor under `stateful` is a store. No command adds to this list; see docs/dev/refreshing-schemas.md.
+stateless:
+  AWS::ACMPCA: [Certificate, CertificateAuthorityActivation, Permission]
+  AWS::AIOps: [InvestigationGroup]
+  AWS::APIPortal: [DiscoveryConfiguration, DiscoveryEnablement, ManagedApi, OrganizationDiscoveryConfiguration, Portal,
+    PortalPublication, Product, ProductApiPage, ProductDisplayOrder, ProductManagedApiAssociation, ProductPage,
+    ProductSharingPolicy]
+  AWS::APS: [AnomalyDetector, ResourcePolicy, RuleGroupsNamespace, Scraper]
+  AWS::ARCRegionSwitch: [Plan]
+  AWS::ARCZonalShift: [AutoshiftObserverNotificationStatus, ZonalAutoshiftConfiguration]
+  AWS::AWSExternalAnthropic: [Workspace]
+  AWS::AccessAnalyzer: [Analyzer, ArchiveRule]
+  AWS::AccountAccess: [Application, Entitlement]
+  AWS::AgentRegistry: [Publisher, RegistryRecord]
+  AWS::AmazonMQ: [Configuration]
+  AWS::Amplify: [App, Branch, Domain, Webhook]
+  AWS::AmplifyGen3: [DomainAssociation, IntegrationConfiguration, IntegrationConnection, NetworkConnector]
+  AWS::AmplifyUIBuilder: [Component, Form, Theme]
+  AWS::ApiGateway: [Account, ApiKey, Authorizer, BasePathMapping, BasePathMappingV2, ClientCertificate, Deployment,
+    DocumentationPart, DocumentationVersion, DomainName, DomainNameAccessAssociation, DomainNameV2, GatewayResponse,
+    Method, Model, RequestValidator, Resource, RestApi, Stage, UsagePlan, UsagePlanKey, VpcLink]
+  AWS::ApiGatewayV2: [Api, ApiGatewayManagedOverrides, ApiMapping, Authorizer, Deployment, DomainName, Integration,
+    IntegrationResponse, Model, PortalProduct, Route, RouteResponse, RoutingRule, Stage, VpcLink]
+  AWS::AppConfig: [Application, Deployment, DeploymentStrategy, Environment, ExperimentDefinition, ExperimentRun,
+    Extension, ExtensionAssociation, HostedConfigurationVersion]
+  AWS::AppFabric: [AppAuthorization, AppBundle, Ingestion, IngestionDestination]
+  AWS::AppFlow: [Connector, ConnectorProfile, Flow]
+  AWS::AppIntegrations: [Application, DataIntegration, EventIntegration]
+  AWS::AppRunner: [AutoScalingConfiguration, ObservabilityConfiguration, Service, VpcConnector, VpcIngressConnection]
+  AWS::AppStream: [AppBlock, AppBlockBuilder, Application, ApplicationEntitlementAssociation,
+    ApplicationFleetAssociation, DirectoryConfig, Entitlement, Fleet, ImageBuilder, Stack, StackFleetAssociation,
+    StackUserAssociation, User]
+  AWS::AppSync: [Api, ApiCache, ApiKey, ChannelNamespace, DataSource, DomainName, DomainNameApiAssociation,
+    FunctionConfiguration, GraphQLApi, Resolver, SourceApiAssociation, Type]
+  AWS::AppTest: [TestCase]
+  AWS::ApplicationAutoScaling: [ScalableTarget, ScalingPolicy]
+  AWS::ApplicationInsights: [Application]
+  AWS::ApplicationSignals: [Discovery, GroupingConfiguration, InstrumentationConfig, ServiceLevelObjective]
+  AWS::Assurance: [Environment]
+  AWS::Athena: [CapacityReservation, DataCatalog, NamedQuery, PreparedStatement, SystemTables, WorkGroup]
+  AWS::AuditManager: [AssessmentFramework, Control]
+  AWS::AutoScaling: [AutoScalingGroup, LaunchConfiguration, LifecycleHook, ScalingPolicy, ScheduledAction, WarmPool]
+  AWS::AutoScalingPlans: [ScalingPlan]
+  AWS::B2BI: [Capability, Partnership, Profile, Transformer]
+  AWS::BCM: [Dashboard, ScheduledReport]
+  AWS::BCMDataExports: [Export]
+  AWS::Backup: [BackupAccessPoint, BackupPlan, BackupSelection, Framework, LegalHold, ReportPlan, RestoreTestingPlan,
+    RestoreTestingSelection, TieringConfiguration]
+  AWS::BackupExternal: [Appliance, ApplianceNode, ResourceProvider, ResourceTarget]
+  AWS::BackupGateway: [Hypervisor]
+  AWS::Batch: [ComputeEnvironment, ConsumableResource, JobDefinition, JobQueue, QuotaShare, SchedulingPolicy,
+    ServiceEnvironment]
+  AWS::BcmPricingCalculator: [BillEstimate, BillScenario, WorkloadEstimate]
+  AWS::Bedrock: [Agent, AgentAlias, ApplicationInferenceProfile, AutomatedReasoningPolicy,
+    AutomatedReasoningPolicyVersion, Blueprint, DataAutomationLibrary, DataAutomationProject,
+    EnforcedGuardrailConfiguration, Flow, FlowAlias, FlowVersion, Guardrail, GuardrailVersion, IntelligentPromptRouter,
+    KnowledgeBasePolicy, Prompt, PromptVersion, ResourcePolicy, RetrievalInstruction]
+  AWS::BedrockAgentCore: [ApiKeyCredentialProvider, BrowserCustom, CodeInterpreterCustom, ConfigurationBundle,
+    ConsentPortal, Evaluator, Gateway, GatewayRateLimit, GatewayRule, GatewayTarget, HarnessEndpoint,
+    OAuth2CredentialProvider, OnlineEvaluationConfig, PaymentConnector, PaymentCredentialProvider, PaymentManager,
+    Policy, PolicyEngine, ResourcePolicy, Runtime, RuntimeEndpoint, WorkloadIdentity]
+  AWS::BedrockMantle: [Project]
+  AWS::Billing: [BillingView]
+  AWS::BillingConductor: [BillingGroup, CustomLineItem, PricingPlan, PricingRule]
+  AWS::Braket: [SpendingLimit]
+  AWS::Budgets: [Budget, BudgetsAction]
+  AWS::CE: [AnomalyMonitor, AnomalySubscription, CostCategory]
+  AWS::CUR: [ReportDefinition]
+  AWS::Cases: [CaseRule, Field, Layout, RelatedItem, Template]
+  AWS::Cassandra: [Type]
+  AWS::CertificateManager: [Account, AcmeDomainValidation, AcmeEndpoint, AcmeExternalAccountBinding, Certificate]
+  AWS::Chatbot: [CustomAction, MicrosoftTeamsChannelConfiguration, SlackChannelConfiguration]
+  AWS::Chime: [AppInstanceBot, AppInstanceUser, ChannelFlow, MediaInsightsPipelineConfiguration,
+    MediaPipelineKinesisVideoStreamPool, SipMediaApplication, VoiceConnector]
+  AWS::CleanRooms: [AnalysisTemplate, Collaboration, ConfiguredTable, ConfiguredTableAssociation, IdMappingTable,
+    IdNamespaceAssociation, IntermediateTable, Membership, PrivacyBudgetTemplate]
+  AWS::CleanRoomsML: [ConfiguredModelAlgorithm, ConfiguredModelAlgorithmAssociation, TrainingDataset]
+  AWS::CloudExtensions: [Profile, ProfileEntry]
+  AWS::CloudFormation: [ChangeSet, GeneratedTemplate, GuardHook, HookDefaultVersion, HookTypeConfig, HookVersion,
+    LambdaHook, ModuleDefaultVersion, ModuleVersion, PublicTypeVersion, Publisher, ResourceDefaultVersion,
+    ResourceVersion, StackSet, TypeActivation, TypePolicy]
+  AWS::CloudFront: [CachePolicy, CloudFrontOriginAccessIdentity, ConnectionFunction, ConnectionGroup,
+    ContinuousDeploymentPolicy, DistributionTenant, FieldLevelEncryptionConfig, FieldLevelEncryptionProfile, Function,
+    KeyGroup, MonitoringSubscription, OriginAccessControl, OriginRequestPolicy, PublicKey, RealtimeLogConfig,
+    ResponseHeadersPolicy, TrustStore, VpcOrigin]
+  AWS::CloudTrail: [Channel, Dashboard, ResourcePolicy, Trail]
+  AWS::CloudWatch: [AccessGrant, AccessProfile, Alarm, AlarmMuteRule, Alert, AnomalyDetector, CompositeAlarm, Dashboard,
+    Domain, DomainAccessGrantForOrganization, DomainForOrganization, Experiment, InsightRule, Integration, LogAlarm,
+    MetricDataQueryDefinition, MetricStream, OTelEnrichment, OmniDashboard, ResourceMetricsConfiguration, View]
+  AWS::CodeArtifact: [PackageGroup]
+  AWS::CodeBuild: [Fleet, Project, ReportGroup, SourceCredential]
+  AWS::CodeConnections: [Connection, Host]
+  AWS::CodeDeploy: [Application, DeploymentConfig, DeploymentGroup]
+  AWS::CodeGuruProfiler: [ProfilingGroup]
+  AWS::CodeGuruReviewer: [RepositoryAssociation]
+  AWS::CodePipeline: [CustomActionType, Pipeline, Webhook]
+  AWS::CodeStarConnections: [Connection, RepositoryLink, SyncConfiguration]
+  AWS::CodeStarNotifications: [NotificationRule]
+  AWS::Cognito: [CIMDPolicy, IdentityPoolPrincipalTag, IdentityPoolRoleAttachment, LogDeliveryConfiguration,
+    ManagedLoginBranding, Terms, UserPoolClient, UserPoolClientSessionConfigurationAttachment, UserPoolDomain,
+    UserPoolGroup, UserPoolIdentityProvider, UserPoolRegionalConfigurationAttachment, UserPoolReplica,
+    UserPoolResourceServer, UserPoolRiskConfigurationAttachment, UserPoolSessionConfigurationAttachment,
+    UserPoolUICustomizationAttachment, UserPoolUserToGroupAttachment]
+  AWS::Comprehend: [DocumentClassifier, DocumentClassifierEndpoint, EntityRecognizer, EntityRecognizerEndpoint,
+    Flywheel]
+  AWS::ComputeOptimizer: [AutomationRule]
+  AWS::Config: [AggregationAuthorization, ConfigRule, ConfigurationAggregator, ConfigurationRecorder, ConformancePack,
+    Connector, DeliveryChannel, OrganizationConfigRule, OrganizationConformancePack, RemediationConfiguration,
+    StoredQuery]
+  AWS::Connect: [AgentStatus, ApprovedOrigin, ContactFlow, ContactFlowModule, ContactFlowModuleAlias,
+    ContactFlowModuleVersion, ContactFlowVersion, DataLakeAssociation, DataTableRecord, EmailAddress, EvaluationForm,
+    HoursOfOperation, InstanceStorageConfig, IntegrationAssociation, Metric, Notification, PredefinedAttribute, Prompt,
+    Queue, QuickConnect, RoutingProfile, Rule, SecurityKey, SecurityProfile, TaskTemplate, TestCase,
+    TrafficDistributionGroup, UseCase, UserHierarchyGroup, UserHierarchyStructure, View, ViewVersion, Vocabulary,
+    Workspace]
+  AWS::ConnectCampaigns: [Campaign]
+  AWS::ConnectCampaignsV2: [Campaign, InstanceIntegration, InstanceOnboarding]
+  AWS::ControlTower: [EnabledBaseline, EnabledControl, LandingZone]
+  AWS::CredentialBroker: [CredentialProvider, CredentialProviderPool]
+  AWS::CustomerProfiles: [CalculatedAttributeDefinition, DomainObjectType, EventStream, EventTrigger, Integration,
+    IntentDefinition, Recommender, RecommenderFilter, RecommenderSchema, SegmentDefinition]
+  AWS::DAX: [Cluster, ParameterGroup, SubnetGroup]
+  AWS::DLM: [LifecyclePolicy]
+  AWS::DMS: [Certificate, DataMigration, DataProvider, Endpoint, EventSubscription, InstanceProfile, MigrationProject,
+    ReplicationConfig, ReplicationInstance, ReplicationSubnetGroup, ReplicationTask]
+  AWS::DRS: [LaunchConfigurationTemplate, RecoveryPlan, ReplicationConfigurationTemplate, SourceNetwork]
+  AWS::DSQL: [Stream]
+  AWS::DataBrew: [Dataset, Job, Project, Recipe, Ruleset, Schedule]
+  AWS::DataExchange: [EventAction]
+  AWS::DataPipeline: [Pipeline]
+  AWS::DataSync: [Agent, LocationAzureBlob, LocationEFS, LocationFSxLustre, LocationFSxONTAP, LocationFSxOpenZFS,
+    LocationFSxWindows, LocationHDFS, LocationNFS, LocationObjectStorage, LocationS3, LocationSMB, StorageSystem, Task]
+  AWS::DataZone: [Connection, DataSource, DomainUnit, Environment, EnvironmentActions,
+    EnvironmentBlueprintConfiguration, EnvironmentProfile, FormType, GroupProfile, Owner, PolicyGrant, Project,
+    ProjectMembership, ProjectProfile, SubscriptionTarget, UserProfile]
+  AWS::Deadline: [Budget, Farm, Fleet, LicenseEndpoint, Limit, MeteredProduct, Monitor, Queue, QueueEnvironment,
+    QueueFleetAssociation, QueueLimitAssociation, StorageProfile, Worker]
+  AWS::Detective: [MemberInvitation, OrganizationAdmin]
+  AWS::DevOpsAgent: [AgentSpace, Asset, Association, PrivateConnection, Service, Trigger]
+  AWS::DevOpsGuru: [LogAnomalyDetectionIntegration, NotificationChannel, ResourceCollection]
+  AWS::DeviceFarm: [DevicePool, InstanceProfile, NetworkProfile, Project, TestGridProject, Upload, VPCEConfiguration]
+  AWS::DirectConnect: [Connection, DirectConnectGateway, DirectConnectGatewayAssociation, Lag, PrivateVirtualInterface,
+    PublicVirtualInterface, ResiliencyGroup, TransitVirtualInterface]
+  AWS::DocDB: [DBClusterParameterGroup, DBSubnetGroup, EventSubscription, GlobalCluster]
+  AWS::EC2: [ApplicationStatusCheck, CapacityManagerDataExport, CapacityReservation, CapacityReservationFleet,
+    CarrierGateway, ClientVpnAuthorizationRule, ClientVpnEndpoint, ClientVpnRoute, ClientVpnTargetNetworkAssociation,
+    CustomerGateway, DHCPOptions, EC2Fleet, EIPAssociation, EgressOnlyInternetGateway,
+    EnclaveCertificateIamRoleAssociation, FcaPolicy, FcaPolicyAssociation, FlowLog, FpgaImage,
+    GatewayRouteTableAssociation, Host, IPAMAllocation, IPAMPool, IPAMPoolCidr, IPAMPrefixListResolver,
+    IPAMPrefixListResolverTarget, IPAMResourceDiscovery, IPAMResourceDiscoveryAssociation, IPAMScope, IPv4Pool,
+    InstanceConnectEndpoint, InstanceEventWindow, InternetGateway, IpPoolRouteTableAssociation,
+    IpamExternalResourceVerificationToken, IpamInternetRegistryAssociation, LaunchTemplate, LocalGatewayRoute,
+    LocalGatewayRouteTable, LocalGatewayRouteTableVPCAssociation,
+    LocalGatewayRouteTableVirtualInterfaceGroupAssociation, LocalGatewayVirtualInterface,
+    LocalGatewayVirtualInterfaceGroup, NatGateway, NetworkAcl, NetworkInsightsAccessScope,
+    NetworkInsightsAccessScopeAnalysis, NetworkInsightsAnalysis, NetworkInsightsPath, NetworkInterface,
+    NetworkInterfaceAttachment, NetworkPerformanceMetricSubscription, PlacementGroup, PrefixList, Route, RouteServer,
+    RouteServerAssociation, RouteServerEndpoint, RouteServerPeer, RouteServerPropagation, RouteTable, SecondaryNetwork,
+    SecurityGroup, SecurityGroupEgress, SecurityGroupIngress, SecurityGroupVpcAssociation, SnapshotBlockPublicAccess,
+    SpotFleet, SqlHaStandbyDetectedInstance, Subnet, SubnetCidrBlock, SubnetCidrReservation,
+    SubnetNetworkAclAssociation, SubnetRouteTableAssociation, TrafficMirrorFilter, TrafficMirrorFilterRule,
+    TrafficMirrorSession, TrafficMirrorTarget, TransitGateway, TransitGatewayAttachment,
+    TransitGatewayAttachmentNatConfiguration, TransitGatewayConnect, TransitGatewayConnectPeer,
+    TransitGatewayMeteringPolicy, TransitGatewayMeteringPolicyEntry, TransitGatewayMulticastDomain,
+    TransitGatewayMulticastDomainAssociation, TransitGatewayMulticastGroupMember, TransitGatewayMulticastGroupSource,
+    TransitGatewayNetworkFunctionAttachment, TransitGatewayPeeringAttachment, TransitGatewayPolicyTable,
+    TransitGatewayPolicyTableAssociation, TransitGatewayPolicyTableEntry, TransitGatewayRoute, TransitGatewayRouteTable,
+    TransitGatewayRouteTableAssociation, TransitGatewayRouteTablePropagation, TransitGatewayVpcAttachment, VPC,
+    VPCBlockPublicAccessExclusion, VPCBlockPublicAccessOptions, VPCCidrBlock, VPCDHCPOptionsAssociation,
+    VPCEncryptionControl, VPCEndpoint, VPCEndpointConnectionNotification, VPCEndpointService,
+    VPCEndpointServicePermissions, VPCGatewayAttachment, VPCPeeringConnection, VPNConcentrator, VPNConnection,
+    VPNConnectionRoute, VPNGateway, VerifiedAccessEndpoint, VerifiedAccessGroup, VerifiedAccessInstance,
+    VerifiedAccessTrustProvider, VolumeAttachment]
+  AWS::ECR: [PullThroughCacheRule, PullTimeUpdateExclusion, RegistryPolicy, RegistryScanningConfiguration,
+    ReplicationConfiguration, RepositoryCreationTemplate, SigningConfiguration]
+  AWS::ECS: [CapacityProvider, Cluster, ClusterCapacityProviderAssociations, Daemon, DaemonTaskDefinition,
+    ExpressGatewayService, Gateway, GatewayClusterAssociations, PrimaryTaskSet, Service, TaskDefinition, TaskSet]
+  AWS::EFS: [AccessPoint, MountTarget]
+  AWS::EKS: [AccessEntry, Addon, Capability, CertificateAuthority, FargateProfile, IdentityProviderConfig, Nodegroup,
+    PodIdentityAssociation]
+  AWS::EMR: [InstanceFleetConfig, InstanceGroupConfig, SecurityConfiguration, Step, Studio, StudioSessionMapping]
+  AWS::EMRContainers: [Endpoint, JobTemplate, SecurityConfiguration, VirtualCluster]
+  AWS::EMRServerless: [Application]
+  AWS::EVS: [Environment]
+  AWS::ElastiCache: [GlobalReplicationGroup, ParameterGroup, SubnetGroup, User, UserGroup]
+  AWS::ElasticBeanstalk: [Application, ApplicationVersion, ConfigurationTemplate, Environment]
+  AWS::ElasticLoadBalancing: [LoadBalancer]
+  AWS::ElasticLoadBalancingProxy: [CertificateAssociation, Proxy]
+  AWS::ElasticLoadBalancingV2: [Listener, ListenerRule, LoadBalancer, TargetGroup, TrustStore, TrustStoreRevocation]
+  AWS::ElementalInference: [Dictionary, Feed]
+  AWS::EntityResolution: [IdMappingWorkflow, IdNamespace, MatchingWorkflow, PolicyStatement, SchemaMapping]
+  AWS::EventSchemas: [Discoverer, Registry, RegistryPolicy, Schema]
+  AWS::Events: [ApiDestination, Connection, Endpoint, EventBus, EventBusPolicy, Rule]
+  AWS::EventsV2: [EventSource, ResourcePolicy, Subscriber]
+  AWS::Evidently: [Experiment, Feature, Launch, Project, Segment]
+  AWS::FIS: [ExperimentTemplate, TargetAccountConfiguration]
+  AWS::FMS: [ApplicationsList, NotificationChannel, Policy, ProtocolsList, ResourceSet]
+  AWS::FSx: [ClusterPeer, DataRepositoryAssociation, S3AccessPointAttachment, SnapmirrorPolicy, SnapmirrorRelationship,
+    SnapshotPolicy, StorageVirtualMachine, StorageVirtualMachinePeer]
+  AWS::FinSpace: [Environment]
+  AWS::Forecast: [DatasetGroup]
+  AWS::FraudDetector: [Detector, EntityType, EventType, Label, List, Outcome, Variable]
+  AWS::GameLift: [Alias, Build, ContainerFleet, ContainerGroupDefinition, Fleet, GameServerGroup, GameSessionQueue,
+    Location, MatchmakingConfiguration, MatchmakingRuleSet, Script]
+  AWS::GameLiftStreams: [Application, StreamGroup]
+  AWS::GlobalAccelerator: [CrossAccountAttachment, EndpointGroup, Listener]
+  AWS::Glue: [Blueprint, Classifier, Connection, ConnectionType, Crawler, CustomEntityType,
+    DataCatalogEncryptionSettings, DataQualityRuleset, IdentityCenterConfiguration, Integration,
+    IntegrationResourceProperty, Job, MLTransform, Partition, SchemaVersion, SchemaVersionMetadata,
+    SecurityConfiguration, Session, TableOptimizer, Trigger, UsageProfile, UserDefinedFunction, Workflow]
+  AWS::GreengrassV2: [ComponentVersion, Deployment]
+  AWS::GroundStation: [Config, DataflowEndpointGroup, DataflowEndpointGroupV2, MissionProfile]
+  AWS::GuardDuty: [CustomDetectionRuleAssociation, Detector, Filter, IPSet, MalwareProtectionPlan, Master, Member,
+    PublishingDestination, ThreatEntitySet, ThreatIntelSet, TrustedEntitySet]
+  AWS::HealthLake: [DataTransformationProfile]
+  AWS::IAM: [Group, GroupPolicy, InstanceProfile, ManagedPolicy, OIDCProvider, Role, RolePolicy, SAMLProvider,
+    ServerCertificate, ServiceLinkedRole, UserPolicy, VirtualMFADevice, WorkloadIdentityProvider,
+    WorkloadIdentityTemplate]
+  AWS::IVS: [AdConfiguration, Channel, EncoderConfiguration, IngestConfiguration, PlaybackKeyPair,
+    PlaybackRestrictionPolicy, PublicKey, RecordingConfiguration, Stage, StorageConfiguration, StreamKey]
+  AWS::IVSChat: [LoggingConfiguration, Room]
+  AWS::IdentityStore: [Group, GroupMembership]
+  AWS::ImageBuilder: [Component, ContainerRecipe, DistributionConfiguration, Image, ImagePipeline, ImageRecipe,
+    InfrastructureConfiguration, LifecyclePolicy, Workflow]
+  AWS::Inspector: [AssessmentTarget, AssessmentTemplate, ResourceGroup]
+  AWS::InspectorV2: [CisScanConfiguration, CodeSecurityIntegration, CodeSecurityScanConfiguration, Connector, Filter]
+  AWS::Interconnect: [Connection]
+  AWS::InternetMonitor: [Monitor]
+  AWS::Invoicing: [InvoiceUnit, ProcurementPortalPreference]
+  AWS::IoT: [AccountAuditConfiguration, Authorizer, BillingGroup, CACertificate, Certificate, CertificateProvider,
+    Command, CustomMetric, Dimension, DomainConfiguration, EncryptionConfiguration, FleetMetric, Job, JobTemplate,
+    Logging, MitigationAction, OTAUpdate, Policy, PolicyPrincipalAttachment, ProvisioningTemplate,
+    ResourceSpecificLogging, RoleAlias, ScheduledAudit, SecurityProfile, SoftwarePackage, SoftwarePackageVersion,
+    Stream, Thing, ThingGroup, ThingPrincipalAttachment, ThingType, TopicRule, TopicRuleDestination]
+  AWS::IoTAnalytics: [Dataset, Pipeline]
+  AWS::IoTCoreDeviceAdvisor: [SuiteDefinition]
+  AWS::IoTEvents: [AlarmModel, DetectorModel, Input]
+  AWS::IoTFleetHub: [Application]
+  AWS::IoTFleetWise: [Campaign, DecoderManifest, Fleet, ModelManifest, SignalCatalog, StateTemplate, Vehicle]
+  AWS::IoTManagedIntegrations: [AccountAssociation, CloudConnector, CredentialLocker, ManagedThing, OtaTask,
+    ProvisioningProfile]
+  AWS::IoTSecureTunneling: [Tunnel]
+  AWS::IoTSiteWise: [AccessPolicy, Application, Asset, AssetModel, ComputationModel, Dashboard, Gateway, Pipeline,
+    Portal, Project, Task, Workspace]
+  AWS::IoTTwinMaker: [ComponentType, Entity, Scene, SyncJob, Workspace]
+  AWS::IoTWireless: [Destination, DeviceProfile, FuotaTask, MulticastGroup, NetworkAnalyzerConfiguration,
+    PartnerAccount, ServiceProfile, TaskDefinition, WirelessDevice, WirelessDeviceImportTask, WirelessGateway]
+  AWS::KMS: [Alias]
+  AWS::KafkaConnect: [Connector, CustomPlugin, WorkerConfiguration]
+  AWS::Kendra: [Faq, FeaturedResultsSet, QuerySuggestionsBlockList, Thesaurus]
+  AWS::KendraRanking: [ExecutionPlan]
+  AWS::Kinesis: [Channel, ResourcePolicy, StreamConsumer]
+  AWS::KinesisAnalyticsV2: [Application]
+  AWS::KinesisFirehose: [DeliveryStream]
+  AWS::KinesisVideo: [SignalingChannel]
+  AWS::LakeFormation: [DataCellsFilter, DataLakeSettings, Permissions, PrincipalPermissions, Resource, Tag,
+    TagAssociation]
+  AWS::Lambda: [Alias, CapacityProvider, CodeSigningConfig, EventInvokeConfig, EventSourceMapping, Function, Layer,
+    LayerVersion, LayerVersionPermission, MicrovmImage, NetworkConnector, Permission, ResourcePolicy, Runtime,
+    RuntimeAlias, RuntimeVersion, Url, Version, WebFunction, WebFunctionEndpoint, WebFunctionRevision]
+  AWS::LaunchWizard: [Deployment]
+  AWS::Lex: [Bot, BotAlias, BotVersion, ResourcePolicy]
+  AWS::LicenseManager: [Grant, License, LicenseAssetGroup, LicenseAssetRuleSet, LicenseConfiguration, ReportGenerator]
+  AWS::LicenseManagerLinuxSubscriptions: [SubscriptionProvider]
+  AWS::LicenseManagerUserSubscriptions: [LicenseServerEndpoint]
+  AWS::Lightsail: [Alarm, Certificate, ContactMethod, Container, Distribution, LoadBalancer, LoadBalancerTlsCertificate]
+  AWS::Location: [APIKey, Map, PlaceIndex, RouteCalculator, TrackerConsumer]
+  AWS::Logs: [AccountPolicy, Delivery, DeliveryDestination, DeliverySource, Destination, Integration,
+    LogAnomalyDetector, MetricFilter, QueryDefinition, ResourcePolicy, ScheduledQuery, StorageTierPolicy,
+    SubscriptionFilter, Transformer]
+  AWS::LookoutEquipment: [InferenceScheduler]
+  AWS::LookoutVision: [Project]
+  AWS::M2: [Application, Deployment, Environment]
+  AWS::MGN: [Application, Connector, LaunchConfigurationTemplate, NetworkMigrationDefinition,
+    ReplicationConfigurationTemplate, Wave]
+  AWS::MPA: [ApprovalTeam, IdentitySource]
+  AWS::MSK: [BatchScramSecret, Channel, ClusterPolicy, Configuration, Replicator, VpcConnection]
+  AWS::MWAAServerless: [Workflow]
+  AWS::Macie: [AllowList, CustomDataIdentifier, FindingsFilter, Member]
+  AWS::ManagedBlockchain: [Accessor]
+  AWS::MediaConnect: [Bridge, BridgeOutput, BridgeSource, DestinationEndpoint, Flow, FlowEntitlement, FlowMediaStream,
+    FlowOutput, FlowSource, FlowVpcInterface, Gateway, RouterInput, RouterNetworkInterface, RouterOutput,
+    SourceEndpoint]
+  AWS::MediaConvert: [CertificateAssociation, JobTemplate, Preset, Queue]
+  AWS::MediaLive: [ChannelPlacementGroup, CloudWatchAlarmTemplate, CloudWatchAlarmTemplateGroup, Cluster,
+    EventBridgeRuleTemplate, EventBridgeRuleTemplateGroup, Input, InputSecurityGroup, Multiplex, Multiplexprogram,
+    Network, Node, SdiSource, SignalMap]
+  AWS::MediaPackage: [Asset, Channel, OriginEndpoint, PackagingConfiguration, PackagingGroup]
+  AWS::MediaPackageV2: [Channel, ChannelGroup, ChannelPolicy, OriginEndpoint, OriginEndpointPolicy]
+  AWS::MediaTailor: [Channel, ChannelPolicy, Function, LiveSource, PlaybackConfiguration, PrefetchSchedule, Program,
+    SourceLocation, VodSource]
+  AWS::MemoryDB: [ACL, MultiRegionCluster, ParameterGroup, SubnetGroup, User]
+  AWS::Neptune: [DBClusterParameterGroup, DBParameterGroup, DBSubnetGroup, EventSubscription, GlobalCluster]
+  AWS::NeptuneGraph: [PrivateGraphEndpoint]
+  AWS::NetworkFirewall: [ContainerAssociation, Firewall, FirewallPolicy, LoggingConfiguration, RuleGroup,
+    TLSInspectionConfiguration, VpcEndpointAssociation]
+  AWS::NetworkFlowMonitor: [Monitor, PerformanceMonitor, Scope]
+  AWS::NetworkManager: [ConnectAttachment, ConnectPeer, Connection, ContextStore, ContextStoreAssociation, CoreNetwork,
+    CoreNetworkPrefixListAssociation, CustomerGatewayAssociation, Device, DirectConnectGatewayAttachment, GlobalNetwork,
+    Link, LinkAssociation, Site, SiteToSiteVpnAttachment, SseConnect, SseConnectTransitGatewayAttachment,
+    TransitGatewayPeering, TransitGatewayRegistration, TransitGatewayRouteTableAttachment, VpcAttachment]
+  AWS::NetworkMonitor: [Monitor, Probe]
+  AWS::NetworkSecurityManager: [Deployment, Policy, Rule, Scope, Template]
+  AWS::NimbleStudio: [LaunchProfile, StreamingImage, Studio, StudioComponent]
+  AWS::Notifications: [ChannelAssociation, EventRule, ManagedNotificationAccountContactAssociation,
+    ManagedNotificationAdditionalChannelAssociation, NotificationConfiguration, NotificationHub,
+    OrganizationalUnitAssociation]
+  AWS::NotificationsContacts: [EmailContact]
+  AWS::NovaAct: [WorkflowDefinition]
+  AWS::ODB: [CloudExadataInfrastructure, OdbNetwork, OdbPeeringConnection]
+  AWS::OSIS: [Pipeline, PipelineEndpoint]
+  AWS::Oam: [Link, Sink]
+  AWS::ObservabilityAdmin: [Connector, DatasetIntegration, OrganizationCentralizationRule, OrganizationTelemetryRule,
+    TelemetryEnrichment, TelemetryPipelines, TelemetryRule]
+  AWS::Omics: [Configuration, RunCache, RunGroup, Workflow, WorkflowVersion]
+  AWS::OpenSearch: [DataSource]
+  AWS::OpenSearchServerless: [AccessPolicy, CollectionGroup, LifecyclePolicy, SecurityConfig, SecurityPolicy,
+    VpcEndpoint]
+  AWS::OpenSearchService: [Application, ReplicationPeer]
+  AWS::OpsWorksCM: [Server]
+  AWS::Organizations: [Organization, OrganizationalUnit, Policy, ResourcePolicy]
+  AWS::Outposts: [Outpost, Site]
+  AWS::PCAConnectorAD: [Connector, DirectoryRegistration, ServicePrincipalName, Template,
+    TemplateGroupAccessControlEntry]
+  AWS::PCAConnectorSCEP: [Challenge, Connector]
+  AWS::PCS: [Cluster, ComputeNodeGroup, Queue]
+  AWS::PI: [PerfReports]
+  AWS::Panorama: [ApplicationInstance, Package, PackageVersion]
+  AWS::PaymentCryptography: [Alias]
+  AWS::Personalize: [Campaign, DatasetGroup, EventTracker, Filter, MetricAttribution, Recommender, Schema, Solution]
+  AWS::Pinpoint: [InAppTemplate]
+  AWS::Pipes: [Pipe]
+  AWS::Polly: [Lexicon]
+  AWS::PricingPlanManager: [Subscription]
+  AWS::Proton: [EnvironmentAccountConnection, EnvironmentTemplate, ServiceTemplate]
+  AWS::QBusiness: [DataAccessor, Permission, Plugin, Retriever, WebExperience]
+  AWS::QLDB: [Stream]
+  AWS::QuickSight: [ActionConnector, Agent, Analysis, ApprovalPolicy, Assignment, Brand, CustomPermissions,
+    Customization, DLPSetting, Dashboard, DataSet, DataSource, Flow, Folder, Group, LimitsProfile,
+    OAuthClientApplication, RefreshSchedule, Space, Template, Theme, Topic, TopicV2, VPCConnection]
+  AWS::RAM: [Permission, PermissionAssociation, PrincipalAssociation, ResourceAssociation, ResourceShare,
+    SourceAssociation]
+  AWS::RDS: [CustomDBEngineVersion, DBClusterEndpoint, DBClusterParameterGroup, DBParameterGroup, DBProxy,
+    DBProxyEndpoint, DBProxyTargetGroup, DBSubnetGroup, Deployment, EventSubscription, GlobalCluster, Integration,
+    OptionGroup]
+  AWS::RTBFabric: [InboundExternalLink, Link, LinkRoutingRule, OutboundExternalLink, RequesterGateway, ResponderGateway]
+  AWS::RUM: [AppMonitor]
+  AWS::Rbin: [Rule]
+  AWS::Redshift: [ClusterParameterGroup, ClusterSubnetGroup, EndpointAccess, EndpointAuthorization, EventSubscription,
+    Integration, QEV2IdcApplication, RedshiftIdcApplication, ScheduledAction, SnapshotCopyGrant, SnapshotSchedule,
+    UsageLimit]
+  AWS::RedshiftServerless: [ExpressConfiguration, Workgroup]
+  AWS::RefactorSpaces: [Application, Environment, Route, Service]
+  AWS::Rekognition: [Project, StreamProcessor]
+  AWS::ResilienceHub: [App, ResiliencyPolicy]
+  AWS::ResilienceHubV2: [Policy, Service, ServiceFunction, System, TestTemplate, UserJourney]
+  AWS::ResourceExplorer2: [DefaultViewAssociation, Index, View]
+  AWS::ResourceGroups: [Group, TagSyncTask]
+  AWS::RoboMaker: [Fleet, Robot, RobotApplication, RobotApplicationVersion, SimulationApplication,
+    SimulationApplicationVersion]
+  AWS::RolesAnywhere: [CRL, Profile, TrustAnchor]
+  AWS::Route53: [CidrCollection, DNSSEC, DelegationSet, HealthCheck, HealthCheckSource, KeySigningKey,
+    QueryLoggingConfig, RecordSet, RecordSetProtection, TrafficPolicy, TrafficPolicyInstance]
+  AWS::Route53GlobalResolver: [AccessSource, AccessToken, CoreNetworkEndpoint, DnsView, FirewallDomainList,
+    FirewallRule, GlobalResolver, HostedZoneAssociation]
+  AWS::Route53Profiles: [Profile, ProfileAssociation, ProfileResourceAssociation]
+  AWS::Route53RecoveryControl: [Cluster, ControlPanel, RoutingControl, SafetyRule]
+  AWS::Route53RecoveryReadiness: [Cell, ReadinessCheck, RecoveryGroup, ResourceSet]
+  AWS::Route53Resolver: [FirewallConfig, FirewallDomainList, FirewallRuleGroup, FirewallRuleGroupAssociation,
+    OutpostResolver, ResolverConfig, ResolverDNSSECConfig, ResolverEndpoint, ResolverQueryLoggingConfig,
+    ResolverQueryLoggingConfigAssociation, ResolverRule, ResolverRuleAssociation]
+  AWS::S3: [AccessGrant, AccessGrantsInstance, AccessGrantsLocation, AccessPoint, BucketPolicy, MultiRegionAccessPoint,
+    MultiRegionAccessPointPolicy, StorageLens, StorageLensGroup]
+  AWS::S3Express: [AccessPoint, BucketPolicy]
+  AWS::S3Files: [AccessPoint, FileSystem, FileSystemPolicy, MountTarget]
+  AWS::S3ObjectLambda: [AccessPoint, AccessPointPolicy]
+  AWS::S3Outposts: [AccessPoint, BucketPolicy, Endpoint]
+  AWS::S3Tables: [Namespace, StorageLens, TableBucketPolicy, TablePolicy]
+  AWS::S3Vectors: [VectorBucketPolicy]
+  AWS::SCN: [DataIntegrationFlow]
+  AWS::SES: [ConfigurationSet, ConfigurationSetEventDestination, CustomVerificationEmailTemplate, DedicatedIpPool,
+    EmailIdentity, EmailIdentityCertificate, MailManagerAddonInstance, MailManagerAddonSubscription,
+    MailManagerAddressList, MailManagerIngressPoint, MailManagerRelay, MailManagerRuleSet, MailManagerTrafficPolicy,
+    MultiRegionEndpoint, ReceiptFilter, ReceiptRule, ReceiptRuleSet, Template, Tenant, VdmAttributes]
+  AWS::SMSVOICE: [ConfigurationSet, NotifyConfiguration, Pool, ProtectConfiguration, RcsAgent, Registration,
+    RegistrationAttachment, ResourcePolicy, VerifiedDestinationNumber]
+  AWS::SNS: [Subscription, Topic, TopicInlinePolicy, TopicPolicy]
+  AWS::SQS: [QueueInlinePolicy]
+  AWS::SSM: [Association, CloudConnector, DefaultHostManagementConfiguration, Document, MaintenanceWindow,
+    MaintenanceWindowTarget, MaintenanceWindowTask, OpsItem, Parameter, PatchBaseline, ResourceDataSync, ResourcePolicy,
+    ServiceSetting]
+  AWS::SSMContacts: [Contact, ContactChannel, Plan, Rotation]
+  AWS::SSMGuiConnect: [Preferences]
+  AWS::SSMIncidents: [ResponsePlan]
+  AWS::SSMQuickSetup: [ConfigurationManager, LifecycleAutomation]
+  AWS::SSO: [Application, ApplicationAssignment, Assignment, InstanceAccessControlAttributeConfiguration, PermissionSet,
+    TrustedTokenIssuer]
+  AWS::SageMaker: [AIWorkloadConfig, Action, Algorithm, App, AppImageConfig, Artifact, ClusterSchedulerConfig,
+    CodeRepository, ComputeQuota, Context, DataQualityJobDefinition, Device, DeviceFleet, Endpoint, EndpointConfig,
+    EndpointPolicy, Experiment, ExperimentTrialComponent, Extension, Hub, HumanTaskUi, HyperParameterTuningJob, Image,
+    ImageVersion, InferenceComponent, InferenceExperiment, InferenceRouter, Model, ModelBiasJobDefinition, ModelCard,
+    ModelExplainabilityJobDefinition, ModelPackage, ModelPackageGroup, ModelQualityJobDefinition, MonitoringSchedule,
+    NotebookInstanceLifecycleConfig, PartnerApp, Pipeline, ProcessingJob, Project, StudioLifecycleConfig,
+    TrialComponent, Workforce, Workteam]
+  AWS::Scheduler: [Schedule, ScheduleGroup]
+  AWS::SecretsManager: [ResourcePolicy, RotationSchedule, SecretTargetAttachment]
+  AWS::SecurityAgent: [Application, Artifact, Integration, Pentest, PrivateConnection, SecurityRequirementPack,
+    TargetDomain]
+  AWS::SecurityHub: [ActionTarget, AggregatorV2, AutomationRule, AutomationRuleV2, ConfigurationPolicy, Connector,
+    ConnectorV2, DelegatedAdmin, FindingAggregator, Hub, HubV2, Insight, OrganizationConfiguration, PolicyAssociation,
+    ProductSubscription, SecurityControl, Standard]
+  AWS::SecurityLake: [AwsLogSource, DataLake, Subscriber, SubscriberNotification]
+  AWS::ServerlessRepo: [Application]
+  AWS::ServiceCatalog: [AcceptedPortfolioShare, CloudFormationProduct, LaunchNotificationConstraint,
+    LaunchRoleConstraint, LaunchTemplateConstraint, Portfolio, PortfolioPrincipalAssociation,
+    PortfolioProductAssociation, PortfolioShare, ResourceUpdateConstraint, ServiceAction, ServiceActionAssociation,
+    StackSetConstraint, TagOption, TagOptionAssociation]
+  AWS::ServiceCatalogAppRegistry: [Application, AttributeGroup, AttributeGroupAssociation, ResourceAssociation]
+  AWS::ServiceDiscovery: [HttpNamespace, Instance, PrivateDnsNamespace, PublicDnsNamespace, Service]
+  AWS::Shield: [DRTAccess, ProactiveEngagement, Protection, ProtectionGroup]
+  AWS::Signer: [ProfilePermission, SigningProfile]
+  AWS::SimSpaceWeaver: [Simulation]
+  AWS::StepFunctions: [Activity, StateMachine, StateMachineAlias, StateMachineVersion]
+  AWS::StorageGateway: [NFSFileShare, SMBFileShare, TapePool]
+  AWS::SupportApp: [AccountAlias, SlackChannelConfiguration, SlackWorkspaceConfiguration]
+  AWS::SupportAuthZ: [SupportPermit]
+  AWS::Synthetics: [Canary, Group]
+  AWS::SystemsManagerSAP: [Application]
+  AWS::Textract: [Adapter]
+  AWS::Timestream: [ScheduledQuery]
+  AWS::Transcribe: [CallAnalyticsCategory, MedicalVocabulary, Vocabulary, VocabularyFilter]
+  AWS::Transfer: [Agreement, Certificate, Connector, HostKey, Profile, Server, User, WebApp, Workflow]
+  AWS::Translate: [ParallelData, Terminology]
+  AWS::UXC: [AccountCustomization]
+  AWS::VerifiedPermissions: [IdentitySource, Policy, PolicyStoreAlias, PolicyTemplate]
+  AWS::VpcLattice: [AccessLogSubscription, AuthPolicy, DomainVerification, Listener, ResourceConfiguration,
+    ResourceGateway, ResourcePolicy, Rule, Service, ServiceNetwork, ServiceNetworkResourceAssociation,
+    ServiceNetworkServiceAssociation, ServiceNetworkVpcAssociation, TargetGroup]
+  AWS::WAFv2: [IPSet, LoggingConfiguration, RegexPatternSet, RuleGroup, WebACL, WebACLAssociation]
+  AWS::WellArchitected: [AgentContext, AgentGoal, AgentOrganizationalProfile, AgentProfile, AgentProfilePolicy, Lens,
+    Profile, ReviewTemplate, Workload]
+  AWS::Wisdom: [AIAgent, AIAgentVersion, AIGuardrail, AIGuardrailVersion, AIPrompt, AIPromptVersion, Assistant,
+    AssistantAssociation, Content, ContentAssociation, MessageTemplate, MessageTemplateVersion, QuickResponse]
+  AWS::WorkSpaces: [ConnectionAlias, Directory, WorkspaceIpGroup, WorkspacesPool]
+  AWS::WorkSpacesThinClient: [Environment]
+  AWS::WorkSpacesWeb: [BrowserSettings, DataProtectionSettings, IdentityProvider, IpAccessSettings, NetworkSettings,
+    Portal, SessionLogger, TrustStore, UserAccessLoggingSettings, UserSettings]
+  AWS::WorkspacesInstances: [VolumeAssociation]
+  AWS::XRay: [Group, ResourcePolicy, SamplingRule, TransactionSearchConfig]

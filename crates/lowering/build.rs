@@ -37,6 +37,7 @@ fn emit(tables: &Tables) -> TokenStream {
     TokenStream::from_iter([
         equivalents(&tables.equivalents),
         stateful(&tables.existence.stateful),
+        map("STATELESS", &tables.existence.stateless),
         pairs("NESTED_NAMES", nested_names),
         array("SHARED_LISTS", &quote!(SharedList), lists),
         structs::emit("Update", sections!(updates: removed, unchangeable, conditional, accepted)),

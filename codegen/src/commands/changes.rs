@@ -227,7 +227,7 @@ fn review(
         review.add_rules(run.rules.changes(path)?);
     }
     let semantics = workspace.semantics_rows()?;
-    review.add_unprotected(&run.output.resources, &semantics);
+    review.add_unreviewed(&run.output.resources, &semantics);
     review.add_rows(before, &semantics);
     Ok(review)
 }

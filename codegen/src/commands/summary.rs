@@ -61,10 +61,6 @@ impl Summary {
     pub fn add_pending(&mut self, review: &Review, folder: &Path, can_accept: bool) {
         let report = folder.join("report/changes.md").display().to_string();
         let breaking = review.lines(Impact::Breaking).len();
-        let stores = Vec::from_iter(review.likely_stores().iter().map(|name| format!("\n  {name}"))).concat();
-        self.hints.extend((can_accept && !stores.is_empty()).then(|| {
-            format!("these new types may hold data, and `protectData` does not cover them, so set `protect` on each that you deploy:{stores}")
-        }));
         self.hints.extend(match can_accept {
             true => change_counts(review).map(|counts| format!("{counts}; review {report}, then run `make accept`")),
             false => (breaking > 0).then(|| format!("{}; see {report}", counted(breaking, "breaking change"))),

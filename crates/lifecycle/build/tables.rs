@@ -84,6 +84,7 @@ fn existence(table: &Existence) -> TokenStream {
         list("GLOBAL", &table.global),
         list("ORGANIZATION_WIDE", &table.organization_wide),
         stateful(&table.stateful),
+        map("STATELESS", &table.stateless),
         pairs("STATELESS_WITH", &table.stateless_with),
         list("MUST_BE_EMPTY", &table.must_be_empty),
         map("DELETION_PROTECTIONS", &table.deletion_protections),

@@ -33,6 +33,7 @@ records! {
         derived_identifiers: BTreeMap<CfnType, Template>,
         name_or_arn_parts: BTreeMap<CfnType, Template>,
         creation_stamps: Vec<StampCall>,
+        stateless: BTreeMap<String, Vec<String>>,
     }
     StampCall { r#type: CfnType, service: String, request: StampRequest, result: String }
 

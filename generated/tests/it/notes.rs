@@ -108,7 +108,9 @@ fn rows_of_the_semantics_tables_appear() {
     let existence = table("existence");
     for resource in resources() {
         let prose = text(resource.token()).split("{{% examples %}}").next().unwrap().split("## Import").next().unwrap();
-        let class = existence["stateful"][resource.cfn_type()].as_str();
+        let (service, name) = resource.cfn_type().rsplit_once("::").unwrap();
+        let is_stateless = existence["stateless"][service].as_array().is_some_and(|it| it.iter().any(|it| it == name));
+        let class = existence["stateful"][resource.cfn_type()].as_str().or((!is_stateless).then_some("store"));
         let stated = prose.split_once("Data class: ").and_then(|(_, rest)| rest.split('.').next());
         assert_eq!(stated, class, "{}", resource.token());
         let holds_data = matches!(class, Some("store" | "machine"));

@@ -117,9 +117,9 @@ enum Command {
     /// It follows `protectData`, `allowDataLoss` and `allowDataLossOnce`, in the config and in explicit providers.
     ///
     /// It warns if the plan deletes or replaces a resource that has no class: one of another package such as `aws`, an
-    /// S3 object, a custom resource, or one of a type that this provider lacks. It also warns of a protected resource
-    /// that goes with the one in its `deletedWith`, whose replacement depends on a value that only the deployment knows,
-    /// or whose update AWS may reject because it needs a replacement. `allowDataLoss` ends the warning for a resource.
+    /// S3 object or a custom resource. It also warns of a protected resource that goes with the one in its
+    /// `deletedWith`, whose replacement depends on a value that only the deployment knows, or whose update AWS may
+    /// reject because it needs a replacement. `allowDataLoss` ends the warning for a resource.
     ///
     /// It does not read a removed resource, so it lists one that is already gone until you refresh. It does not foresee
     /// a delete that fails for another reason.

@@ -21,6 +21,8 @@ use super::{Entry, Stack, consents, location, refused};
 pub(super) struct Refusal<'a> {
     pub(super) urn: &'a Urn,
     pub(super) class: Class,
+    /// The value of [`unreviewed`].
+    pub(super) unreviewed: Option<String>,
     /// Whether the call only plans the loss. The resource option `retainOnDelete`, which no call shows, then prevents it.
     pub(super) is_planned: bool,
     /// What would happen, as in "this run would delete AWS::SQS::Queue orders".
@@ -86,7 +88,12 @@ impl Stack<'_> {
         let lost = if refusal.class == Class::Identity { "and lose what it holds" } else { "and lose its data" };
         let forbidden = if self.settings.protects_data == Some(true) { ", which `protectData` forbids" } else { "" };
         let accept = refusal.consent.as_ref().map(|consent| self.how_to_accept(refusal, consent)).unwrap_or_default();
-        let facts = [refusal.since.and_then(age), refusal.missing_snapshot.map(no_snapshot), self.others(refusal)];
+        let facts = [
+            refusal.unreviewed.clone(),
+            refusal.since.and_then(age),
+            refusal.missing_snapshot.map(no_snapshot),
+            self.others(refusal),
+        ];
         let facts: String = facts.into_iter().flatten().flat_map(|fact| ["\n  ".to_owned(), fact]).collect();
         refused(format!(
             "{action} {lost}{forbidden}.{context}{facts}\n  next step: to keep it, {keep}.{accept}{}",
@@ -145,6 +152,13 @@ impl Stack<'_> {
         };
         format!("\n  If you accept the loss{retained}, {step}{remark}")
     }
+}
+
+/// The reason why a type that may hold nothing is a store.
+pub(crate) fn unreviewed(type_name: &str) -> Option<String> {
+    let reason =
+        "Its type counts as a store, because no maintainer of this provider has reviewed whether it holds data.";
+    (!existence::is_reviewed(type_name)).then(|| reason.to_owned())
 }
 
 /// The sentence that distinguishes a resource from a recent namesake. A young one can hold data too, so it judges nothing.

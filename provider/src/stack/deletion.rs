@@ -20,7 +20,7 @@ use lifecycle::step::Record;
 use value::{Map, Urn};
 
 use super::consents::{Delete, Purpose};
-use super::data_loss::Refusal;
+use super::data_loss::{Refusal, unreviewed};
 use super::tables::{self, DeleteFacts, Deletion, Loss};
 use super::{Entry, ForceDestroy, Stack, refused};
 use crate::process::parent::Command;
@@ -188,6 +188,7 @@ impl Stack<'_> {
         Some(Refusal {
             urn,
             class,
+            unreviewed: unreviewed(&record.type_name),
             is_planned: false,
             action: format!("this run would delete {} {}{place}", record.type_name, record.id),
             context,

@@ -25,7 +25,7 @@ use lifecycle::state::checkpoint;
 use lifecycle::step::{DiffKind, Planned, Replacement, Seen, Step, missing_snapshot};
 use value::{Map, Urn, Value};
 
-use super::data_loss::Refusal;
+use super::data_loss::{Refusal, unreviewed};
 use super::plan_check::Verdict;
 use super::tables::Loss;
 use super::{Entry, Stack, refused};
@@ -156,6 +156,7 @@ impl Stack<'_> {
         Err(self.refuse_loss(&Refusal {
             urn,
             class,
+            unreviewed: unreviewed(&record.type_name),
             is_planned: true,
             action,
             context: String::new(),
@@ -187,6 +188,7 @@ impl Stack<'_> {
         Err(self.refuse_loss(&Refusal {
             urn,
             class,
+            unreviewed: unreviewed(type_name),
             is_planned: true,
             action: format!("a resource option would replace {type_name} `{}`", urn.name()),
             context: "\n  That is `replaceWith`, `deletedWith` or `replacementTrigger`.".to_owned(),

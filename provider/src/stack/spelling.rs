@@ -37,7 +37,9 @@ enum Account<'a> {
 impl Stack<'_> {
     /// The keys under which another entry may have the same resource.
     pub(super) fn other_keys(self, entry: &Entry, outputs: &Map) -> impl Iterator<Item = Key> + use<> {
-        let stateful = entry.type_name.as_deref().filter(|type_name| existence::is_stateful(type_name));
+        // An unreviewed type may be a policy or a setting, whose identifier is the ARN of its parent.
+        let is_known_to_hold_data = |name: &&str| existence::is_stateful(name) && existence::is_reviewed(name);
+        let stateful = entry.type_name.as_deref().filter(is_known_to_hold_data);
         // In a composite identifier, the ARN may be that of a parent.
         let arn =
             stateful.and_then(|type_name| own_arn(type_name, &entry.id, outputs)).filter(|arn| !arn.contains('|'));

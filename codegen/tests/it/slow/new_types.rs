@@ -101,7 +101,7 @@ fn older_lock_gains_its_alias_and_a_contradicted_alias_is_an_error() {
 }
 
 #[test]
-fn report_lists_every_new_type_that_is_not_stateful_and_fails_nothing() {
+fn report_lists_every_type_until_it_is_reviewed_and_fails_nothing() {
     let folder = checkout();
     let root = folder.path();
     for (file, text) in [("name-limits", "[]"), ("sets", "rules: []"), ("equality", "[]")] {
@@ -123,13 +123,17 @@ fn report_lists_every_new_type_that_is_not_stateful_and_fails_nothing() {
         "Keeper: may delete a store (zoo:DeleteMemory)",
         "Bench: no sign",
     ];
-    assert_eq!(listed("stateful: {AWS::Zoo::Vault: store}\nmust-be-empty: [AWS::Zoo::SeedStore]\n"), expected);
+    let existence =
+        "stateful: {AWS::Zoo::Vault: store}\nmust-be-empty: [AWS::Zoo::SeedStore]\nstateless: {AWS::Zoo: [Cage]}\n";
+    assert_eq!(listed(existence), expected);
     let json: Value = refresh(root, &added, &["report", "--json", "--fail-on", "breaking", "--fail-on", "deployment"])
         .parse()
         .unwrap();
-    assert_eq!(json["unprotected"][2], json!({"type": "AWS::Zoo::Bench", "signs": []}));
-    assert_eq!(listed("stateful: [").len(), added.len());
+    assert_eq!(json["unreviewed"][2], json!({"type": "AWS::Zoo::Bench", "signs": []}));
+    assert_eq!(listed("stateful: [").len(), added.len() + 1);
 
     refresh(root, &added, &["accept"]);
-    assert_eq!(listed("stateful: {}\n"), [""; 0]);
+    assert_eq!(read(root, EXISTENCE), "stateful: [");
+    assert_eq!(listed(existence), expected);
+    assert_eq!(listed("stateless: {AWS::Zoo: [Bench, Cage, Keeper, SeedStore, Vault]}\n"), [""; 0]);
 }

@@ -174,7 +174,8 @@ fn pin_that_is_not_accepted_does_not_move() {
     {
         fixture.write(&format!("cf-schemas/semantics/{file}.yaml"), text);
     }
-    assert!(fixture.succeed(LATEST).contains("set `protect` on each that you deploy:\n  AWS::Some::Vault\n"));
+    fixture.succeed(LATEST);
+    assert!(fixture.read(REPORT).contains("- `AWS::Some::Vault`: its name\n"));
 
     let third = ["generate", "--schemas", "3.0"];
     fixture.fail(&third, "some 2.0 is pinned but not accepted");

@@ -9,7 +9,7 @@ include!(concat!(env!("OUT_DIR"), "/existence.rs"));
 /// What is lost with a resource, which decides what the data guard refuses by default. The YAML file has the rules.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Class {
-    /// Records, files, messages, backups or key material.
+    /// Records, files, messages, backups or key material, or whatever a type holds that is [not reviewed](is_reviewed).
     Store,
     /// An identity, such as a user, a key pair or an address, or logs.
     Identity,
@@ -59,15 +59,29 @@ fn lists_type_or_service(entries: &[&str], cfn_type: &str) -> bool {
     entries.iter().any(|entry| *entry == cfn_type || Some(*entry) == service)
 }
 
-/// Whether resources of the type hold something that a replacement does not get.
+/// Whether resources of the type may hold something that a replacement does not get.
 pub fn is_stateful(cfn_type: &str) -> bool {
     class_of_type(cfn_type).is_some()
 }
 
 /// The class of a type's resources, some of which may have no [`class`].
 pub(crate) fn class_of_type(cfn_type: &str) -> Option<Class> {
-    let index = STATEFUL.binary_search_by_key(&cfn_type, |(name, _)| name).ok()?;
-    STATEFUL.get(index).map(|(_, class)| *class)
+    row(&STATEFUL, cfn_type).or_else(|| (!is_stateless(cfn_type)).then_some(Class::Store))
+}
+
+/// Whether a maintainer has decided what resources of the type hold. Any other type is a store.
+pub fn is_reviewed(cfn_type: &str) -> bool {
+    row(&STATEFUL, cfn_type).is_some() || is_stateless(cfn_type)
+}
+
+fn is_stateless(cfn_type: &str) -> bool {
+    let parts = cfn_type.rsplit_once("::");
+    parts.is_some_and(|(service, name)| row(&STATELESS, service).is_some_and(|names| names.contains(&name)))
+}
+
+fn row<T: Copy>(sorted: &[(&str, T)], key: &str) -> Option<T> {
+    let index = sorted.binary_search_by_key(&key, |(name, _)| name).ok()?;
+    sorted.get(index).map(|(_, value)| *value)
 }
 
 /// The class of one resource with these inputs. The data of a cluster's instance is the cluster's,
@@ -157,9 +171,10 @@ mod tests {
     }
 
     #[test]
-    fn every_listed_type_has_its_class_and_no_other_type_has_one() {
+    fn every_reviewed_type_has_its_class_or_none() {
         for (name, expected) in STATEFUL {
             assert_eq!(class(name, &Map::new()), Some(expected), "{name}");
+            assert!(is_reviewed(name) && !is_stateless(name), "{name}");
         }
         for (name, expected) in [
             ("AWS::SQS::Queue", Some(Class::Store)),
@@ -169,6 +184,14 @@ mod tests {
             ("AWS::IAM::Role", None),
         ] {
             assert_eq!(class(name, &Map::new()), expected, "{name}");
+        }
+    }
+
+    #[test]
+    fn unreviewed_type_is_a_store() {
+        assert!(is_reviewed("AWS::IAM::Role"));
+        for name in ["AWS::Lantern::Vault", "AWS::IAM::Lantern", "AWS::IAM::Rol", "Acme::IAM::Role", "AWS::IAM", ""] {
+            assert_eq!((is_reviewed(name), class(name, &Map::new())), (false, Some(Class::Store)), "{name}");
         }
     }
 

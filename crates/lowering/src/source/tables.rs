@@ -20,3 +20,9 @@ pub(crate) struct SharedList {
 pub(crate) fn get<T: Copy>(table: &[(&str, T)], cfn_type: &str) -> Option<T> {
     table.iter().find(|(name, _)| *name == cfn_type).map(|(_, value)| *value)
 }
+
+/// Whether `existence.yaml` has the type as stateless.
+pub(crate) fn is_stateless(cfn_type: &str) -> bool {
+    let parts = cfn_type.rsplit_once("::");
+    parts.is_some_and(|(service, name)| get(&STATELESS, service).is_some_and(|names| names.contains(&name)))
+}

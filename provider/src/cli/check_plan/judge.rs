@@ -13,7 +13,7 @@ use value::{Map, Urn, Value};
 use super::plan::{Deletion, Plan, State};
 use crate::catalog::Catalog;
 use crate::cli::project::PACKAGE;
-use crate::resources::extension;
+use crate::resources::{custom, extension, object};
 use crate::stack::consents::{self, Delete, Purpose};
 use crate::stack::plan_check::Verdict;
 use crate::stack::{self, ForceDestroy};
@@ -119,7 +119,8 @@ impl<'a> Judge<'a> {
         ForceDestroy::remove(state.token(), &mut inputs);
         let known = self.record(state, &inputs, &outputs);
         let is_known = known.is_some();
-        let record = known.unwrap_or_else(|| Record::new(state.token(), &state.id, "", &inputs, &outputs));
+        let record = known
+            .unwrap_or_else(|| Record { class: None, ..Record::new(state.token(), &state.id, "", &inputs, &outputs) });
 
         let own = consent::of_record(&urn, &record.id, record.created_at);
         // The verdicts concern the current entry. An old one can have the same inputs.
@@ -189,19 +190,19 @@ impl<'a> Judge<'a> {
         others.map(|other| region(other)).any(|other| other.is_none() || other == region(state))
     }
 
-    /// Returns `None` for a resource whose Cloud Control type is unknown, such as another provider's.
+    /// Returns `None` for a resource that Cloud Control does not manage, such as another provider's, or whose type is secret.
     fn record(&self, state: &State<'_>, inputs: &Map, outputs: &Map) -> Option<Record> {
         // A package of this plugin gives AWS's types the same names.
         let (package, name) = state.token().split_once(':')?;
         let is_own = package == PACKAGE || self.stored_providers.contains_key(state.provider_urn());
-        let resource = match format!("{PACKAGE}:{name}") {
-            _ if !is_own => None,
-            token if token == extension::TOKEN => {
-                (self.catalog.resource_by_cfn_type)(inputs.get(extension::TYPE)?.as_str()?)
-            }
-            token => (self.catalog.resource)(&token),
+        let type_name = match format!("{PACKAGE}:{name}").as_str() {
+            _ if !is_own => return None,
+            custom::TOKEN | object::TOKEN => return None,
+            extension::TOKEN => inputs.get(extension::TYPE)?.as_str()?,
+            // The token stands in for the name of a type that is not built in, and so not reviewed.
+            token => (self.catalog.resource)(token).map_or(state.token(), |resource| resource.cfn_type()),
         };
-        Some(Record::new(resource?.cfn_type(), &state.id, "", inputs, outputs))
+        Some(Record::new(type_name, &state.id, "", inputs, outputs))
     }
 
     /// The settings with which this provider will run. Another plugin's provider gets those of the stack.

@@ -52,7 +52,11 @@ fn describe(Loss { urn, record, cause, label, .. }: &Loss) -> String {
         Cause::Replaced => format!("The plan replaces {label}."),
         Cause::ReplacedEarlier => format!("An earlier run replaced {label}, and this one deletes it."),
     };
-    let facts = [record.since.and_then(data_loss::age), record.missing_snapshot.map(data_loss::no_snapshot)];
+    let facts = [
+        data_loss::unreviewed(&record.type_name).filter(|_| record.class.is_some()),
+        record.since.and_then(data_loss::age),
+        record.missing_snapshot.map(data_loss::no_snapshot),
+    ];
     let facts: String = facts.into_iter().flatten().flat_map(|fact| [" ".to_owned(), fact]).collect();
     format!("error: data at risk in {}\n  {cause}{facts}", urn.as_str())
 }

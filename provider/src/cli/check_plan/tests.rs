@@ -103,7 +103,26 @@ fn type_of_a_package_has_the_class_of_its_namesake_only_under_this_plugin() {
         state("shop:index:Component", "d", &json!({"custom": false})),
         state("aws-native:rds:DbInstance", "e", &json!({"inputs": {"dbClusterIdentifier": "cluster"}})),
     ];
-    assert_eq!(listed(&entries.map(|it| step("delete", &it)), &[]), ["c?", "b?", "a"]);
+    assert_eq!(listed(&entries.map(|it| step("delete", &it)), &[]), ["b?", "c", "a"]);
+}
+
+#[test]
+fn unreviewed_type_is_a_loss_with_its_reason_but_a_resource_outside_cloud_control_only_warns() {
+    let extension =
+        |name, type_name| state("aws-native:index:ExtensionResource", name, &json!({"inputs": {"type": type_name}}));
+    let entries = [
+        state("aws-native:lantern:Vault", "a", &json!({})),
+        extension("b", "AWS::Lantern::Vault"),
+        extension("c", "AWS::IAM::Role"),
+        extension("d", "[secret]"),
+        state("aws-native:s3:BucketObject", "e", &json!({})),
+        state("aws-native:cloudformation:CustomResourceEmulator", "f", &json!({})),
+        state(QUEUE, "g", &json!({})),
+    ];
+    let steps = entries.map(|it| step("delete", &it));
+    assert_eq!(listed(&steps, &[]), ["f?", "d?", "e?", "b", "a", "g"]);
+    assert_eq!(printed(&steps, &[], &json!({})).matches("no maintainer of this provider has reviewed").count(), 2);
+    assert_eq!(printed(&steps, &[], &json!({"protectData": "false"})), "No consent is missing.\n");
 }
 
 #[test]

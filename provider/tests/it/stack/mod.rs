@@ -34,6 +34,7 @@ mod spellings;
 mod take_back_table;
 mod unmarked_secrets;
 mod unreadable;
+mod unreviewed_types;
 mod wanted_again;
 
 use driver::{Stack, table};

@@ -6,8 +6,8 @@ use crate::model::existence::{self, Class};
 ///
 /// The engine reads both options from the old resource's state, so adding one together with the change keeps nothing.
 pub fn cost(cfn_type: &str) -> Option<String> {
-    existence::class_of_type(cfn_type).map(|class| {
-        let contents = contents(class);
+    existence::is_stateful(cfn_type).then(|| {
+        let contents = contents(cfn_type);
         format!(
             "\n  \
              caution: a replacement deletes the existing {cfn_type} {contents}, which the new one does not \
@@ -23,9 +23,9 @@ pub(crate) fn cost_clause(cfn_type: &str) -> String {
     cost(cfn_type).unwrap_or_default()
 }
 
-/// The shorter form of [`cost`] for errors, whose entry has the rest. Any type may hold data that the table does not list.
+/// The shorter form of [`cost`] for errors, whose entry has the rest.
 pub(super) fn loss(cfn_type: &str) -> String {
-    let data = existence::class_of_type(cfn_type).map_or("and any data that it holds", contents);
+    let data = contents(cfn_type);
     format!(
         "\n  \
          caution: a replacement deletes the existing {cfn_type} {data}, unless an earlier run has deployed \
@@ -45,9 +45,11 @@ pub(in crate::operations) fn second_resource(cfn_type: &str) -> String {
 }
 
 /// The words that follow the name of a deleted resource. "Data" does not describe a user's password or an address.
-fn contents(class: Class) -> &'static str {
-    match class {
-        Class::Store | Class::Machine => "with its data",
-        Class::Identity => "with what it holds",
+/// Any type may hold data that the table does not list.
+fn contents(cfn_type: &str) -> &'static str {
+    match existence::class_of_type(cfn_type).filter(|_| existence::is_reviewed(cfn_type)) {
+        Some(Class::Store | Class::Machine) => "with its data",
+        Some(Class::Identity) => "with what it holds",
+        None => "and any data that it holds",
     }
 }

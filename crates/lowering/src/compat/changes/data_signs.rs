@@ -1,4 +1,4 @@
-//! Lists the new types that `protectData` does not cover, with the signs that they hold data.
+//! Lists the types that no maintainer has reviewed, with the signs that they hold data.
 //!
 //! The signs only order the list. They select many functions and gateways and miss some stores, so the maintainer decides.
 
@@ -22,25 +22,34 @@ const PROPERTIES: [(&str, &[&str]); 5] = [
     ("encryption", &["kms", "encrypt"]),
 ];
 
-/// A new type that is not `stateful`.
+/// A type that is neither `stateful` nor `stateless`.
 #[derive(Debug, Clone, Serialize)]
-pub(super) struct Unprotected {
+pub(super) struct Unreviewed {
     #[serde(rename = "type")]
     pub cfn_type: String,
     pub signs: Vec<String>,
 }
 
 #[derive(Default, Deserialize)]
+#[serde(default)]
 struct Existence {
     stateful: BTreeMap<String, String>,
+    stateless: BTreeMap<String, Vec<String>>,
 }
 
-/// Returns the `added` types that the file lacks, those with the most signs first. A malformed file lacks them all; the
+impl Existence {
+    fn has(&self, cfn_type: &str) -> bool {
+        let (service, name) = cfn_type.rsplit_once("::").unwrap_or_default();
+        self.stateful.contains_key(cfn_type) || self.stateless.get(service).into_iter().flatten().any(|it| it == name)
+    }
+}
+
+/// Returns the types that the file lacks, those with the most signs first. A malformed file lacks them all; the
 /// provider's build reports it.
-pub(super) fn find<'r>(file: &str, text: &str, added: impl Iterator<Item = &'r model::Resource>) -> Vec<Unprotected> {
+pub(super) fn find(file: &str, text: &str, resources: &[model::Resource]) -> Vec<Unreviewed> {
     let existence: Existence = yaml::read(file, text).unwrap_or_default();
-    let unlisted = added.filter(|resource| !existence.stateful.contains_key(&resource.cfn_type));
-    let mut found = Vec::from_iter(unlisted.map(|it| Unprotected { cfn_type: it.cfn_type.clone(), signs: signs(it) }));
+    let unlisted = resources.iter().filter(|resource| !existence.has(&resource.cfn_type));
+    let mut found = Vec::from_iter(unlisted.map(|it| Unreviewed { cfn_type: it.cfn_type.clone(), signs: signs(it) }));
     found.sort_by_key(|it| std::cmp::Reverse(it.signs.len()));
     found
 }

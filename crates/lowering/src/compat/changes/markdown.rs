@@ -19,9 +19,10 @@ const DEPLOYMENT_ADVICE: &str = "Programs keep compiling. `make generate STACK=F
 const GAP_ADVICE: &str = "The schema allows these values, but an SDK cannot write or read them. Correct the schema or its \
                           type with an overlay, or list the place with a reason in `cf-schemas/limits.yaml`.";
 
-const DATA_ADVICE: &str = "`protectData` does not cover these types. If deleting one removes content that no program declares, \
-                           add it with its class to `stateful` in `cf-schemas/semantics/existence.yaml`.\nThe signs are only \
-                           hints: a type without any can hold data too.";
+const DATA_ADVICE: &str = "These types count as stores until a maintainer reviews them, so `pulumi up` needs consent to replace \
+                           or delete one.\nIf a delete removes content that no program declares, add the type with its class \
+                           to `stateful` in `cf-schemas/semantics/existence.yaml`, and otherwise to `stateless`.\nThe signs \
+                           are only hints: a type without any can hold data too.";
 
 impl Changes {
     /// Renders the API changes like [`Review::markdown`].
@@ -64,10 +65,10 @@ impl Review {
             let changes = Vec::from_iter(row.changes.iter().map(|change| code(change)));
             let _ = writeln!(text, "- {}, for {}: {}", code(&row.place), row.cfn_type, changes.join(", "));
         }
-        if !self.unprotected.is_empty() {
-            let _ = writeln!(text, "\n## New types that may hold data ({})\n\n{DATA_ADVICE}\n", self.unprotected.len());
+        if !self.unreviewed.is_empty() {
+            let _ = writeln!(text, "\n## New types that may hold data ({})\n\n{DATA_ADVICE}\n", self.unreviewed.len());
         }
-        for ty in &self.unprotected {
+        for ty in &self.unreviewed {
             let signs = if ty.signs.is_empty() { "no sign".to_owned() } else { ty.signs.join(", ") };
             let _ = writeln!(text, "- {}: {signs}", code(&ty.cfn_type));
         }

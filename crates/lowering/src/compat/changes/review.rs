@@ -6,7 +6,7 @@ use metadata::model;
 use serde::Serialize;
 
 use super::behavior::{self, BehaviorKind};
-use super::data_signs::{self, Unprotected};
+use super::data_signs::{self, Unreviewed};
 use super::deployment::{self, DeploymentKind};
 use super::rows::{self, Affected, Row};
 use super::{Base, Change, Changes, Impact, Kind, removed_types};
@@ -60,9 +60,9 @@ pub struct Review {
     /// The values that the package cannot hold, apart from the accepted limits.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) gaps: Vec<String>,
-    /// The new types that `protectData` does not cover.
+    /// The types that are stores until a maintainer reviews them, whether or not they are accepted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) unprotected: Vec<Unprotected>,
+    pub(super) unreviewed: Vec<Unreviewed>,
     /// The tokens of the resources that own each changed type.
     #[serde(skip)]
     pub(super) owners: BTreeMap<String, Vec<String>>,
@@ -127,7 +127,7 @@ impl Review {
             rows: Vec::new(),
             rules: Vec::new(),
             gaps: Vec::new(),
-            unprotected: Vec::new(),
+            unreviewed: Vec::new(),
             owners,
             removed_owners: BTreeMap::new(),
         };
@@ -185,13 +185,10 @@ impl Review {
         self.gaps.extend(lines);
     }
 
-    /// Lists the new `resources` that are not `stateful` in `existence.yaml`, if that is among the semantics `files`.
-    pub fn add_unprotected(&mut self, resources: &[model::Resource], files: &[(String, String)]) {
+    /// Lists the `resources` that are not reviewed in `existence.yaml`, if that is among the semantics `files`.
+    pub fn add_unreviewed(&mut self, resources: &[model::Resource], files: &[(String, String)]) {
         let Some((file, text)) = files.iter().find(|(file, _)| file.ends_with("existence.yaml")) else { return };
-        let added = self.changes.iter().filter(|entry| entry.kind == Category::Api(Kind::ResourceAdded));
-        let added = BTreeSet::from_iter(added.map(|entry| entry.token.as_str()));
-        self.unprotected =
-            data_signs::find(file, text, resources.iter().filter(|it| added.contains(it.token.as_str())));
+        self.unreviewed = data_signs::find(file, text, resources);
     }
 
     /// Lists the rows of semantics files, given by name and text, that name a changed type or property. Call it last.
@@ -227,11 +224,6 @@ impl Review {
     /// Returns one line per change that keeps compiling but can fail or behave differently on AWS.
     pub fn deployment_lines(&self) -> Vec<String> {
         self.section(Section::Deployment).map(Entry::line).collect()
-    }
-
-    /// Returns the new types that `protectData` does not cover, and that have a sign of holding data.
-    pub fn likely_stores(&self) -> Vec<&str> {
-        self.unprotected.iter().filter(|it| !it.signs.is_empty()).map(|it| it.cfn_type.as_str()).collect()
     }
 
     pub(super) fn section(&self, section: Section) -> impl Iterator<Item = &Entry> {

@@ -10,6 +10,8 @@ use super::scope::{Note, Scope};
 use super::{capture, deletion, uploads};
 use crate::source::tables::{self, CREDENTIALS, SharedList};
 
+const UNREVIEWED: &str = " That is only assumed, because no maintainer of the provider has reviewed this type.";
+
 const DATA_OPTIONS: &str = "With the provider setting `protectData: true`, every replacement and delete needs consent. \
     The resource option `protect` prevents both, and `retainOnDelete` keeps the old resource. Deploy either option with \
     `pulumi up` before the change that deletes or replaces it.";
@@ -79,8 +81,10 @@ impl Facts {
     }
 
     fn add_tables(&mut self, resource: &Resource, kind: PackageKind) {
-        self.class = tables::get(&tables::STATEFUL, &resource.cfn_type);
-        self.resource.extend(self.class.map(|class| format!("{} {DATA_OPTIONS}", data_note(class))));
+        let listed = tables::get(&tables::STATEFUL, &resource.cfn_type);
+        self.class = listed.or_else(|| (!tables::is_stateless(&resource.cfn_type)).then_some(Class::Store));
+        let reason = if listed.is_some() { "" } else { UNREVIEWED };
+        self.resource.extend(self.class.map(|class| format!("{}{reason} {DATA_OPTIONS}", data_note(class))));
         self.resource.extend(deletion::note(resource));
         self.resource.extend(capture::note(resource));
         self.resource.extend(SEE_ALSO.iter().filter(|row| row.0 == resource.cfn_type).map(|row| row.1.to_owned()));

@@ -102,7 +102,7 @@ async fn only_the_drift_of_declared_inputs_is_reported() {
     let expected = json!({"size": 2, "glow": "warm", "wick": {"length": 2, "seed": "s"}, "fuel": inputs["fuel"]});
     let (record, changes) = refreshed(&inputs, live, &expected).await;
     assert_eq!(changes, ["Update size", "Update wick.length"]);
-    assert_eq!(record.state["glow"], "cold".into());
+    assert_eq!(record.state["glow"], val(json!("cold")));
 }
 
 #[test]
