@@ -156,8 +156,8 @@ async fn a_rejected_update_explains_how_to_replace() {
         let (olds, news) = (structure(json!({})), structure(json!({"sizes": ["L"]})));
         let request = pb::UpdateRequest { urn: URN.to_owned(), id: "q-1".to_owned(), olds, news, ..Default::default() };
         let status = provider.update(Request::new(request)).await.unwrap_err();
-        for hint in ["replaceOnChanges", &format!("--replace '{URN}'")] {
-            assert_eq!(status.message().contains(hint), suggested, "{}", status.message());
-        }
+        // The type is not reviewed, so a forced replacement may lose data.
+        let hints = ["declare a second resource", "--replace"].map(|hint| status.message().contains(hint));
+        assert_eq!(hints, [suggested, false], "{}", status.message());
     }
 }
