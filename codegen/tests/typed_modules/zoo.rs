@@ -118,6 +118,7 @@ pub mod cage {
 pub mod keeper {
     use crate::typed::prelude::*;
     resource!(Keeper, "AWS::Zoo::Keeper", "aws-native:zoo:Keeper");
+    /// **This resource holds data.** Data class: store.
     #[derive(Clone, Default, PartialEq)]
     pub struct Keeper {
         /// `Options`

@@ -52,7 +52,7 @@ async fn a_replacement_with_the_old_identifier_is_not_deleted() {
             let properties = structure(json!({"name": "q"}));
             match step {
                 "configure" => {
-                    let mut request = configure(&server.url, json!({}));
+                    let mut request = configure(&server.url, json!({"protectData": false}));
                     request.get_mut().id = provider_id.map(str::to_owned);
                     provider.configure(request).await.map(drop)
                 }
