@@ -12,6 +12,13 @@ pub struct Denial {
 }
 
 impl Denial {
+    /// IAM's message for a caller.
+    pub(crate) fn message(action: &str, principal: &str) -> String {
+        format!(
+            "User: {principal} is not authorized to perform: {action} with an explicit deny in an identity-based policy"
+        )
+    }
+
     /// Parses a comma-separated list of `ACTION[@PRINCIPAL]`.
     pub(super) fn parse_list(text: &str) -> Result<Vec<Denial>, String> {
         let entries = text.split(',').map(str::trim).filter(|entry| !entry.is_empty());

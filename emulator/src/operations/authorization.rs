@@ -4,6 +4,7 @@ use super::Call;
 use crate::api::error::{ApiError, Code};
 use crate::api::handler_error::HandlerErrorCode;
 use crate::api::members::Members;
+use crate::config::Denial;
 use crate::engine::lifecycle::plan::HandlerError;
 use crate::schema::{Handler, ResourceType};
 
@@ -13,11 +14,7 @@ pub(super) fn check_call(call: &Call<'_>) -> Result<(), ApiError> {
     if !is_denied(call, &action, call.principal) {
         return Ok(());
     }
-    let text = format!(
-        "User: {} is not authorized to perform: {action} with an explicit deny in an identity-based policy",
-        call.principal
-    );
-    Err(ApiError::new(Code::AccessDenied, text))
+    Err(ApiError::new(Code::AccessDenied, Denial::message(&action, call.principal)))
 }
 
 /// Fails the call if its read or list handler lacks a permission.

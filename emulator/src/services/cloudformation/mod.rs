@@ -7,6 +7,7 @@ use base64::engine::general_purpose::URL_SAFE;
 
 use super::error::{Protocol, ServiceError};
 use super::{Service, ServiceCall, exports};
+use crate::config::Denial;
 use crate::entropy::Entropy;
 use crate::wire::response::Reply;
 use crate::wire::xml;
@@ -40,6 +41,10 @@ impl Service for CloudFormation {
     }
 
     fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
+        let (action, principal) = (format!("cloudformation:{}", call.operation), &*call.request.caller.principal.arn);
+        if call.core.options.switches.deny.iter().any(|denial| denial.applies_to(&action, principal)) {
+            return Err(ServiceError::new(403, "AccessDenied", Denial::message(&action, principal)));
+        }
         let result = match call.operation {
             "DescribeType" => describe(call)?,
             "ListTypes" => list(call)?,

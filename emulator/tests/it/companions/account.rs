@@ -24,6 +24,15 @@ fn users_and_roles_are_found() {
 }
 
 #[test]
+fn registry_can_be_denied_by_action() {
+    let mut options = Options::default();
+    options.switches.set("deny", "cloudformation:DescribeType").unwrap();
+    let client = start(options);
+    let status = |form: &str| client.query("cloudformation", "123456789012", &format!("Action={form}")).status;
+    assert_eq!([status("DescribeType&TypeName=AWS%3A%3AS3%3A%3ABucket"), status("ListTypes")], [403, 200]);
+}
+
+#[test]
 fn types_are_listed_and_described_and_there_are_no_stacks() {
     let client = start(Options::default());
     let requested =
