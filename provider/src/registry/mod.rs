@@ -19,6 +19,7 @@ use value::Value;
 
 pub(crate) use graft::graft;
 pub(crate) use runtime_type::RuntimeType;
+use spelling::Guess;
 pub(crate) use stored::KEY;
 
 /// How long a call may take that a run can do without. A misspelled input must not wait for an unreachable endpoint.
@@ -67,7 +68,9 @@ impl Registry {
         let own =
             |found: Arc<RuntimeType>| (found.resource.token() == token).then_some(found).ok_or(LookupError::NotFound);
         // The list takes many pages and another permission, so it comes last.
-        let guess = spelling::guess(&token).ok_or(LookupError::NotFound)?;
+        let met = self.types().latest.values().find(|it| it.token() == token).map(|it| it.cfn_type().to_owned());
+        let met = met.map(|name| Guess { name, is_certain: true });
+        let guess = met.or_else(|| spelling::guess(&token)).ok_or(LookupError::NotFound)?;
         if !matches!(self.names.get(), Some(Ok(_))) {
             match self.describe_within(Duration::MAX, &guess.name, services).await.and_then(own) {
                 Err(LookupError::NotFound) if !guess.is_certain => {}
@@ -78,6 +81,12 @@ impl Registry {
         let names = self.names.get_or_init(list).await.as_ref().map_err(Clone::clone)?;
         let name = names.get(&token).ok_or(LookupError::NotFound)?;
         self.describe_within(Duration::MAX, name, services).await.and_then(own)
+    }
+
+    /// Returns the listed token that differs only in case, as one with CloudFormation's acronyms does.
+    pub(crate) fn respelled(&self, token: &str) -> Option<&str> {
+        let mut tokens = self.names.get()?.as_ref().ok()?.keys().map(String::as_str);
+        tokens.find(|listed| *listed != token && listed.eq_ignore_ascii_case(token))
     }
 
     async fn describe_within(&self, timeout: Duration, cfn_type: &str, services: &Services) -> Lookup {

@@ -128,20 +128,20 @@ impl Provider {
         };
 
         let absent = format!("{noun} {token} not found in version {VERSION} of the aws-native plugin");
-        Err(Status::not_found(match (error, damage, unsupported_types::find(token)) {
-            (error, Some(damage), _) => {
-                format!("{absent}, and {damage}. {}", newer::registry_advice(&error.to_string()))
+        let absent = damage.iter().fold(absent, |absent, damage| format!("{absent}, and {damage}"));
+        Err(match (error, run.registry.respelled(token)) {
+            _ if damage.is_none() && unsupported_types::find(token).is_some() => self.unknown_token(noun, token),
+            (LookupError::NotFound, Some(listed)) => Status::not_found(format!("{absent}; did you mean {listed}?")),
+            (LookupError::NotFound, None) => Status::not_found(format!(
+                "{absent}. Cloud Control does not have the type in this region; check the spelling and the region"
+            )),
+            (LookupError::Unavailable(cause), _) if damage.is_some() => {
+                Status::not_found(format!("{absent}. {}", newer::registry_advice(&cause)))
             }
-            (_, None, Some(_)) => return Err(self.unknown_token(noun, token)),
-            (LookupError::NotFound, ..) => {
-                format!(
-                    "{absent}, nor among the types that Cloud Control has in this region; check the spelling and the region"
-                )
+            (LookupError::Unavailable(cause), _) => {
+                Status::not_found(format!("{absent}; check the spelling. {}", newer::registry_advice(&cause)))
             }
-            (LookupError::Unavailable(cause), ..) => {
-                format!("{absent}; check the spelling. {}", newer::registry_advice(&cause))
-            }
-        }))
+        })
     }
 
     fn registry_access(&self) -> Result<Arc<Configured>, LookupError> {

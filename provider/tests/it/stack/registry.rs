@@ -137,6 +137,12 @@ fn each_type_is_described_once_and_the_list_is_read_only_for_irregular_names() {
     stack.preview_with(|run| run.register(&service).register(&acronym).register(&service)).succeeds();
     // One guess has missed.
     assert_eq!(calls(&stack), [4, 1]);
+    stack.preview(&resource("lantern:KMSVault", json!({}))).fails_with(&["did you mean aws-native:lantern:KmsVault?"]);
+
+    // A deployed resource knows the name of its type.
+    stack.up(&service).succeeds();
+    stack.cloud.deny("listtypes");
+    stack.run().register(&service).register(&service.clone().named("second")).finish().succeeds();
 }
 
 #[test]
