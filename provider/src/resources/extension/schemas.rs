@@ -69,7 +69,7 @@ impl Extension {
         };
 
         let built_in = (self.built_in)(type_name).and_then(|resource| sources.embedded.get(resource.cfn_type()));
-        let embedded = built_in.map(|schema| validate(schema));
+        let embedded = built_in.map(&validate);
         if embedded.as_ref().is_some_and(|report| report.findings.is_empty() && report.unknown.is_empty()) {
             return;
         }
