@@ -25,6 +25,13 @@ WRAPPER = OUTER_RUSTC_WRAPPER="$(or $(RUSTC_WRAPPER),$(CARGO_BUILD_RUSTC_WRAPPER
 TEST = RUST_TEST_THREADS=$(RUST_TEST_THREADS) GOGC=400 PYTHONDONTWRITEBYTECODE= $(WRAPPER) $(CARGO) test
 # The tests of the slow tier are those in a module of this name.
 SLOW := slow::
+# The tests of the other programs and of the provider's commands, which CI runs as a stage of their own.
+PROGRAM_TESTS := cli:: clients:: convert:: slow::limits:: slow::live:: slow::lock:: slow::yaml_ ubx:: yaml_host::
+SLOW_FILTER_provider := $(SLOW) $(addprefix --skip ,$(PROGRAM_TESTS))
+SLOW_FILTER_programs := $(PROGRAM_TESTS)
+# The environment may have a variable of this name, so it counts only on the command line.
+SLOW_PART := $(if $(filter command,$(origin PART)),$(PART))
+SLOW_FILTER = $(if $(SLOW_PART),$(or $(SLOW_FILTER_$(SLOW_PART)),$(error test-slow: set PART to provider or programs)),$(SLOW))
 # Both tiers select the same targets, so that they share one build. The test filters follow.
 TIER = $(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast \
 	$(if $(filter 1,$(TIMES)),--config 'target."cfg(all())".runner="$(CURDIR)/scripts/timed-test.sh"') -- $(if $(FACTS),--include-ignored)
@@ -177,10 +184,10 @@ test: pulumi generate ## Run the tests of `check` and the main end-to-end tests 
 	@test -n "$(FACTS)" || echo "skipped: the tests against recordings of the Go provider need FACTS=DIR, see docs/dev/testing.md"
 
 .PHONY: test-slow
-test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the other tests: sweeps, and most with the Pulumi engine [FACTS=DIR] [ONLY=NAME] [TEST_ENGINE=cli] [TIMES=1]
+test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the other tests: sweeps, and most with the Pulumi engine [FACTS=DIR] [ONLY=NAME] [PART=provider|programs] [TEST_ENGINE=cli] [TIMES=1]
 	@scripts/tools.sh gen-sdk pulumi-session
 	@$(call require_match,--workspace --)
-	$(SESSION) $(TIER) $(or $(ONLY),$(SLOW))
+	$(SESSION) $(TIER) $(or $(ONLY),$(SLOW_FILTER))
 
 .PHONY: test-scripts
 test-scripts: $(GRPC_PYTHON) ## Run the tests of the scripts, which compile nothing

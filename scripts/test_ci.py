@@ -35,9 +35,10 @@ class Stages(InFolder):
         everything = self.steps("")
 
         self.assertEqual(set(steps), set(everything))
-        self.assertLessEqual({"make lint", "make test", "make test-slow", "make replay", "make parity"}, set(steps))
+        self.assertLessEqual({"make lint", "make test", "make replay", "make parity"}, set(steps))
+        self.assertLessEqual({"make test-slow PART=provider", "make test-slow PART=programs"}, set(steps))
         for step in set(steps):
-            if not step.startswith(("make generate", "make pulumi", "make target/replay", "cargo build")):
+            if not step.startswith(("make generate", "make pulumi", "make target/", "scripts/tools.sh", "cargo build")):
                 self.assertEqual(steps.count(step), 1, step)
 
     def test_failed_check_fails_its_stage(self) -> None:
@@ -45,6 +46,7 @@ class Stages(InFolder):
             ("lint", "check-changes"),
             ("test", "check-published"),
             ("slow", "test-slow"),
+            ("programs", "test-slow"),
             ("recordings", "replay"),
         ]
         for stage, check in [*checks, ("recordings", "drift"), ("turns", "conformance")]:
@@ -78,7 +80,7 @@ class Stages(InFolder):
         self.write("path/make", make)
         self.execute("sh", "-c", ".ci/run >printed 2>&1", status=1, STAGE="slow,recordings", FACTS="facts")
         printed = (self.work / "printed").read_text()
-        self.assertNotIn("make test-slow  FAILED", printed)
+        self.assertNotIn("make test-slow PART=provider  FAILED", printed)
 
         early, late = printed.split("==> make replay")
         last_lines = "".join(f"  | {line}\n" for line in [*range(62, 101), "the cause"])
@@ -147,6 +149,12 @@ class Stages(InFolder):
         self.assertEqual([passes(RESUME="1"), passes(RESUME="1")], [False, True])
         self.write(".ci/run", (self.work / ".ci/run").read_text().replace("check-sst", "check-sst COUNT=2"))
         self.assertFalse(passes(RESUME="1"))
+
+    def test_plain_run_omits_the_other_programs_and_a_base_adds_them(self) -> None:
+        plain = self.steps("", FULL="0")
+        self.assertIn("make test-slow PART=provider", plain)
+        self.assertNotIn("make test-slow PART=programs", plain)
+        self.assertIn("make test-slow PART=programs", self.steps("", FULL="0", BASE="main"))
 
     def test_no_turn_runs_by_default(self) -> None:
         self.assertEqual(self.steps("turns", FULL="0"), [])

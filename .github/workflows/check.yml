@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, test, slow, recordings, turns]
+        stage: [lint, test, slow, programs, recordings, turns]
         # Only this repository can read the recordings. A pull request from a fork needs no secret, and runs without them.
         # To run the stage `recordings` before the merge, a maintainer pushes the branch to this repository.
         has-recordings:

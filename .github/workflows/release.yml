@@ -42,7 +42,7 @@ jobs:
       - name: Run every turn but those of other platforms, whose failure must not withhold the whole release
         run: |
           turns=$(FULL=1 .ci/turns | grep -vxE 'windows|arm64|macos' | paste -sd ,)
-          TURN=$turns .ci/run
+          STAGE=lint,test,slow,programs,recordings,turns TURN=$turns .ci/run
       - run: make check-git-install
       - run: make provider && bin/pulumi-resource-aws-native --version
 

@@ -55,7 +55,7 @@ jobs:
         with:
           python-version-file: .python-version
       - run: make provider && bin/pulumi-resource-aws-native --version
-      - run: FACTS='' STAGE=lint,test,slow .ci/run
+      - run: FACTS='' STAGE=lint,test,slow,programs .ci/run
 
   # A new seed can find an old fault, so other runs keep theirs: a change must fail only for its own faults.
   search:
