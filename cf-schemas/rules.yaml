@@ -26,7 +26,8 @@ omitted:
     only to create a cluster
   E3695: engine versions age
   E3720: AWS's description of StorageEncrypted says to omit it beside DBSnapshotIdentifier or SourceDBInstanceAutomatedBackupsArn
-reviewed: [E3046, E3048, E3501, E3512, E3601, E3663, E3671, E3681, E3682, E3683, E3684, E3693, E3704, E3719, W2531]
+reviewed: [E3046, E3048, E3501, E3512, E3515, E3601, E3663, E3671, E3681, E3682, E3683, E3684, E3693, E3704, E3719,
+  E3721, W2531]
 successors:
   AWS::FSx::FileSystem: []
   AWS::IAM::Policy: [AWS::IAM::GroupPolicy, AWS::IAM::RolePolicy, AWS::IAM::UserPolicy]
@@ -49,7 +50,7 @@ adjusted:
     lifecycle: true
   - rules: [E3671]
     reason: The code selects the file by resource type.
-    types: [AWS::EC2::Instance]
+    types: [AWS::EC2::Instance, AWS::EC2::Volume]
     file: aws_ec2_instance/blockdevicemappings.json
   - rules: [E3671]
     reason: The code selects the file by resource type.
@@ -113,7 +114,7 @@ adjusted:
       - {op: replace, path: /definitions/wait/properties/Output, value: {}}
 
   # What AWS's accepted models contradict.
-  - rules: [E3510, E3512, E3513]
+  - rules: [E3510, E3512, E3513, E3515]
     reason: >-
       AWS's managed policies have a variable as the account (AmazonTimestreamInfluxDBServiceRolePolicy) and an empty
       resource (AmazonDevOpsGuruOrganizationsAccess).
@@ -161,7 +162,7 @@ adjusted:
       - {op: replace, path: /then, value: {properties: {Handler: false, Runtime: false, Layers: false}}}
 
   # Descriptions that messages show in place of a pattern.
-  - rules: [E3510, E3512, E3513]
+  - rules: [E3510, E3512, E3513, E3515]
     reason: The patterns are too long to read.
     patch:
       - {op: add, path: /definitions/policy/definitions/AwsArn/expected, value: '"*" or an ARN: arn:PARTITION:SERVICE:REGION:ACCOUNT:RESOURCE'}

@@ -518,12 +518,12 @@ stateless:
   AWS::Config: [AggregationAuthorization, ConfigRule, ConfigurationAggregator, ConfigurationRecorder, ConformancePack,
     Connector, DeliveryChannel, OrganizationConfigRule, OrganizationConformancePack, RemediationConfiguration,
     StoredQuery]
-  AWS::Connect: [AgentStatus, ApprovedOrigin, ContactFlow, ContactFlowModule, ContactFlowModuleAlias,
-    ContactFlowModuleVersion, ContactFlowVersion, DataLakeAssociation, DataTableRecord, EmailAddress, EvaluationForm,
-    HoursOfOperation, InstanceStorageConfig, IntegrationAssociation, Metric, Notification, PredefinedAttribute, Prompt,
-    Queue, QuickConnect, RoutingProfile, Rule, SecurityKey, SecurityProfile, TaskTemplate, TestCase,
-    TrafficDistributionGroup, UseCase, UserHierarchyGroup, UserHierarchyStructure, View, ViewVersion, Vocabulary,
-    Workspace]
+  AWS::Connect: [AgentStatus, AnalyticsDashboard, AnalyticsWidget, ApprovedOrigin, ContactFlow, ContactFlowAlias,
+    ContactFlowModule, ContactFlowModuleAlias, ContactFlowModuleVersion, ContactFlowVersion, DataLakeAssociation,
+    DataTableRecord, EmailAddress, EvaluationForm, HoursOfOperation, InstanceStorageConfig, IntegrationAssociation,
+    Metric, Notification, PredefinedAttribute, Prompt, Queue, QuickConnect, RoutingProfile, Rule, SecurityKey,
+    SecurityProfile, TaskTemplate, TestCase, TrafficDistributionGroup, UseCase, UserHierarchyGroup,
+    UserHierarchyStructure, View, ViewVersion, Vocabulary, Workspace]
   AWS::ConnectCampaigns: [Campaign]
   AWS::ConnectCampaignsV2: [Campaign, InstanceIntegration, InstanceOnboarding]
   AWS::ControlTower: [EnabledBaseline, EnabledControl, LandingZone]
@@ -541,7 +541,7 @@ stateless:
   AWS::DataPipeline: [Pipeline]
   AWS::DataSync: [Agent, LocationAzureBlob, LocationEFS, LocationFSxLustre, LocationFSxONTAP, LocationFSxOpenZFS,
     LocationFSxWindows, LocationHDFS, LocationNFS, LocationObjectStorage, LocationS3, LocationSMB, StorageSystem, Task]
-  AWS::DataZone: [Connection, DataSource, DomainUnit, Environment, EnvironmentActions,
+  AWS::DataZone: [Connection, DataSource, Designation, DomainUnit, Environment, EnvironmentActions,
     EnvironmentBlueprintConfiguration, EnvironmentProfile, FormType, GroupProfile, Owner, PolicyGrant, Project,
     ProjectMembership, ProjectProfile, SubscriptionTarget, UserProfile]
   AWS::Deadline: [Budget, Farm, Fleet, LicenseEndpoint, Limit, MeteredProduct, Monitor, Queue, QueueEnvironment,
@@ -764,7 +764,7 @@ stateless:
   AWS::RefactorSpaces: [Application, Environment, Route, Service]
   AWS::Rekognition: [Project, StreamProcessor]
   AWS::ResilienceHub: [App, ResiliencyPolicy]
-  AWS::ResilienceHubV2: [Policy, Service, ServiceFunction, System, TestTemplate, UserJourney]
+  AWS::ResilienceHubV2: [Policy, ScoringConfiguration, Service, ServiceFunction, System, TestTemplate, UserJourney]
   AWS::ResourceExplorer2: [DefaultViewAssociation, Index, View]
   AWS::ResourceGroups: [Group, TagSyncTask]
   AWS::RoboMaker: [Fleet, Robot, RobotApplication, RobotApplicationVersion, SimulationApplication,

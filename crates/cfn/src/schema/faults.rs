@@ -31,13 +31,14 @@ const ROOT: &[&str] = &[
     "taggable", "tagging", "typeConfiguration", "typeName", "writeOnlyProperties",
 ];
 
-/// Keywords valid in any subschema, including extensions from CloudFormation and the pinned source.
+/// Keywords valid in any subschema, including extensions from CloudFormation and the pinned source. `expected` is ours,
+/// and describes a pattern in messages.
 #[rustfmt::skip] // Several keywords per line.
 const SCHEMA: &[&str] = &[
     "$comment", "$id", "$ref", "additionalItems", "additionalProperties", "allOf", "anyOf", "arrayType", "const", "contains",
     "contentEncoding", "contentMediaType", "default", "dependencies", "dependentExcluded", "dependentRequired", "description",
-    "else", "enum", "enumCaseInsensitive", "examples", "exclusiveMaximum", "exclusiveMinimum", "format", "id", "if",
-    "insertionOrder", "items", "maxItems", "maxLength", "maxProperties", "maxUniqueItems", "maximum", "minItems", "minLength",
+    "else", "enum", "enumCaseInsensitive", "examples", "exclusiveMaximum", "exclusiveMinimum", "expected", "format", "id",
+    "if", "insertionOrder", "items", "maxItems", "maxLength", "maxProperties", "maxUniqueItems", "maximum", "minItems", "minLength",
     "minProperties", "minimum", "multipleOf", "not", "oneOf", "pattern", "patternProperties", "prefixItems", "properties",
     "propertyNames", "readOnly", "relationshipRef", "required", "requiredOr", "requiredXor", "then", "title", "type",
     "uniqueItems", "uniqueKeys", "writeOnly",

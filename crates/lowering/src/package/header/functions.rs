@@ -99,18 +99,22 @@ fn find_resources() -> (String, FunctionSpec) {
         ),
         ("properties", TypeSpec::map(TypeSpec::Any), "Output values, by camelCase name, that a resource must contain."),
         ("tags", TypeSpec::map(TypeSpec::String), "Tags that a resource must have. The value `*` matches any value."),
-        ("limit", TypeSpec::Integer, "The maximum number of ids to return, up to 10000. Default: 100."),
+        ("limit", TypeSpec::Integer, "The maximum number of ids to return, up to 10000. Default: all."),
         (
             "maxScanned",
             TypeSpec::Integer,
-            "The maximum number of resources to examine, up to 10000. Default: 1000, or `limit` if it is higher.",
+            "The maximum number of resources to examine, up to 10000. By default, a search that needs more fails.",
         ),
     ];
 
     let outputs = [
         ("ids", TypeSpec::array(TypeSpec::String), "The sorted ids of the matching resources, ready for import."),
         ("token", TypeSpec::String, "The type token to import them with."),
-        ("truncated", TypeSpec::Boolean, "Whether the search stopped at a limit, so that more resources may match."),
+        (
+            "truncated",
+            TypeSpec::Boolean,
+            "Whether the search stopped at `limit` or `maxScanned`, so that more resources may match.",
+        ),
     ];
 
     let spec = FunctionSpec {
