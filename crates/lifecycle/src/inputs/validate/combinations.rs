@@ -209,8 +209,7 @@ pub(super) fn groups<'v>(
         let results: Vec<Validity> = listed().map(|name| presence(name).into()).collect();
         let combined = combine(&results, exactly_one);
         if combined == Validity::No {
-            let names = listed().map(sdk).collect();
-            found.push(if exactly_one { Violation::ExactlyOne(names) } else { Violation::AtLeastOne(names) });
+            found.push(Violation::of_group(listed().map(sdk).collect(), &results, exactly_one));
         }
         validity = validity.min(combined);
     }

@@ -121,7 +121,8 @@ fn check_string<'v>(node: Node<'v>, text: &'v str, instance: &Instance<'_>, foun
     match node.finds(pattern, text) {
         Some(true) => false,
         Some(false) => {
-            found.push(Violation::Pattern { value: display_value(DisplayValue::String(text), instance), pattern });
+            let value = display_value(DisplayValue::String(text), instance);
+            found.push(Violation::Pattern { value, pattern, description: node.text("expected") });
             false
         }
         None => true,

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use serde_json::Value as Json;
 
+use super::combinations::Validity;
 use super::forbidden::ForbiddenProperties;
 
 const MAX_LISTED: usize = 12;
@@ -32,6 +33,8 @@ pub(super) enum Violation<'v> {
     Pattern {
         value: DisplayValue<'v>,
         pattern: &'v str,
+        /// What the pattern accepts, as a noun phrase.
+        description: Option<&'v str>,
     },
     /// In characters; `None` for the length of a secret.
     Length {
@@ -64,7 +67,11 @@ pub(super) enum Violation<'v> {
         is_secret: bool,
         patterns: Vec<&'v str>,
     },
-    ExactlyOne(Vec<String>),
+    ExactlyOne {
+        names: Vec<String>,
+        /// Those that are set: none or several.
+        given: Vec<String>,
+    },
     AtLeastOne(Vec<String>),
     Missing(String),
     NowRequired,
@@ -169,11 +176,19 @@ pub(super) fn not_in_enum(
 }
 
 impl Violation<'_> {
+    /// The violation of a group in which one member, or at least one, must be set. `results` has the result of each.
+    pub(super) fn of_group(names: Vec<String>, results: &[Validity], exactly_one: bool) -> Self {
+        let given = names.iter().zip(results).filter(|(_, result)| **result == Validity::Yes);
+        let given = given.map(|(name, _)| name.clone()).collect();
+        if exactly_one { Self::ExactlyOne { names, given } } else { Self::AtLeastOne(names) }
+    }
+
     /// Identifies the violation among those of one value, whatever its secretness and the order of its elements. The
     /// result must not be printed.
     pub(super) fn identity(&self) -> String {
         match self {
             Self::Key { key, .. } => format!("key {key}"),
+            Self::ExactlyOne { names, .. } => format!("one of {names:?}"),
             Self::NotInEnum { .. }
             | Self::Pattern { .. }
             | Self::Length { .. }
@@ -201,7 +216,8 @@ impl Violation<'_> {
             Self::NotInEnum { value, allowed } => {
                 return not_in_enum(path, *value, allowed.iter().map(|value| value.to_string()));
             }
-            Self::Pattern { value, pattern } => {
+            Self::Pattern { value, description: Some(description), .. } => write!(text, "{value} is not {description}"),
+            Self::Pattern { value, pattern, description: None } => {
                 let pattern = truncate(pattern, MAX_PATTERN_CHARS);
                 write!(text, "{value} does not match the pattern {pattern}")
             }
@@ -228,7 +244,12 @@ impl Violation<'_> {
                 let patterns = truncate(&patterns.join(" or "), MAX_PATTERN_CHARS);
                 write!(text, "{key} does not match the pattern {patterns}")
             }
-            Self::ExactlyOne(names) => write!(text, "exactly one of {} must be set", names.join(", ")),
+            Self::ExactlyOne { names, given } if given.is_empty() => {
+                write!(text, "exactly one of {} must be set", names.join(", "))
+            }
+            Self::ExactlyOne { names, given } => {
+                write!(text, "exactly one of {} must be set, but {} are set", names.join(", "), given.join(" and "))
+            }
             Self::AtLeastOne(names) => write!(text, "at least one of {} must be set", names.join(", ")),
             Self::Missing(name) => write!(text, "{name} must be set"),
             Self::NowRequired => write!(text, "the current schema requires this property, although the SDK does not"),

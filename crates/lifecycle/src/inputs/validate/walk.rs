@@ -161,8 +161,7 @@ impl<'a> Walker<'a> {
         }
 
         if let Some(names) = groups_of_names(node, keyword, instance) {
-            let violation = if exactly_one { Violation::ExactlyOne(names) } else { Violation::AtLeastOne(names) };
-            return self.report(instance, &[violation]);
+            return self.report(instance, &[Violation::of_group(names, &results, exactly_one)]);
         }
         if results.contains(&Validity::Yes) {
             return self.report(instance, &[Violation::ManyAlternatives(results.len())]);

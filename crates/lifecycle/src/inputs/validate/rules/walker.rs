@@ -219,9 +219,9 @@ impl<'a> Walker<'a> {
         let mut validity = groups(node, members, false, &mut violations);
         for violation in violations {
             self.report_keys(instance, || match violation {
-                Violation::ExactlyOne(names) => {
-                    let is_set = members.iter().any(|(name, ..)| node.names("requiredXor").any(|other| other == name));
-                    let what = if is_set { "has conflicting keys" } else { "lacks a key" };
+                Violation::ExactlyOne { names, given } => {
+                    let conflict = || format!("has the conflicting keys {}", given.join(" and "));
+                    let what = if given.is_empty() { "lacks a key".to_owned() } else { conflict() };
                     Problem::new(what, format!("set exactly one of {}", names.join(", ")))
                 }
                 other => Problem::new(other.text(""), "set it"),

@@ -12,7 +12,7 @@ fn property_groups_and_dependencies() {
         &[
             (json!({ "one": "a" }), ""),
             (json!({}), "inner: exactly one of one, two must be set"),
-            (json!({ "one": "a", "two": "b" }), "inner: exactly one of one, two must be set"),
+            (json!({ "one": "a", "two": "b" }), "inner: exactly one of one, two must be set, but one and two are set"),
             (json!({ "one": "$unknown" }), ""),
             (json!({ "one": "$unknown", "two": "b" }), ""),
             (json!({ "$secret": {} }), ""),
@@ -54,7 +54,10 @@ fn alternatives() {
             (json!({ "one": "a" }), ""),
             (json!({ "two": "a", "three": 1 }), ""),
             (json!({ "two": "a" }), "inner: exactly one of one, two with three must be set"),
-            (json!({ "one": "a", "two": "a", "three": 1 }), "inner: exactly one of one, two with three must be set"),
+            (
+                json!({ "one": "a", "two": "a", "three": 1 }),
+                "inner: exactly one of one, two with three must be set, but one and two with three are set",
+            ),
         ],
     );
     inner(
