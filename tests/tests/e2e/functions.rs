@@ -168,6 +168,48 @@ async fn find_resources_filters_by_properties_and_tags_within_bounds() {
     assert_error(find(json!({"tag": {}})).await, r#"unknown argument "tag""#);
 }
 
+/// A provider whose account has `count` log groups, of which only the last has a tag. The list ends with an empty page.
+async fn with_log_groups(count: usize) -> (Endpoint, Provider) {
+    let endpoint = Endpoint::scripted(move |_, request| {
+        let request: Json = serde_json::from_str(request).unwrap_or_default();
+        if let Some(id) = request["Identifier"].as_str() {
+            let tags = Vec::from_iter((id == (count - 1).to_string()).then(|| json!({"Key": "team", "Value": "shop"})));
+            let properties = json!({"LogGroupName": id, "Tags": tags}).to_string();
+            return json_response(200, &json!({"ResourceDescription": {"Identifier": id, "Properties": properties}}));
+        }
+        let start = request["NextToken"].as_str().map_or(0, |token| token.parse().unwrap());
+        let page = Vec::from_iter((start..count.min(start + 100)).map(|id| json!({"Identifier": id.to_string()})));
+        let next = (start < count).then(|| (start + 100).to_string());
+        json_response(200, &json!({"ResourceDescriptions": page, "NextToken": next}))
+    });
+    let endpoint = endpoint.unwrap();
+    let provider = Provider::start_with(endpoint.url(), json!({}), &[]).await;
+    (endpoint, provider)
+}
+
+#[tokio::test]
+async fn find_resources_returns_a_part_only_at_a_limit_of_the_caller() {
+    for (count, mut arguments, expected) in [
+        (101, json!({}), Some((101, false))),
+        (1003, json!({"tags": {"team": "shop"}}), Some((1, false))),
+        (10_000, json!({}), Some((10_000, false))),
+        (10_001, json!({}), None),
+        (10_001, json!({"limit": 10_000}), Some((10_000, true))),
+        (10_001, json!({"maxScanned": 150}), Some((150, true))),
+    ] {
+        let (_endpoint, provider) = with_log_groups(count).await;
+        arguments["type"] = "AWS::Logs::LogGroup".into();
+        let result = provider.invoke("cloudcontrol:findResources", arguments).await;
+        match expected {
+            Some((ids, truncated)) => {
+                let result = result.unwrap();
+                assert_eq!((result["ids"].as_array().unwrap().len(), &result["truncated"]), (ids, &json!(truncated)));
+            }
+            None => _ = assert_error(result, "has more than 10000 resources; narrow it with `query`"),
+        }
+    }
+}
+
 #[tokio::test]
 async fn find_resources_skips_what_is_listed_but_not_here_and_fails_for_any_other_error() {
     const ASSOCIATION: &str = "AWS::EC2::SubnetRouteTableAssociation";
