@@ -109,7 +109,10 @@ demo-package demo-convert demo-discover demo-ubx demo-lumi: pulumi generate
 	@$(TARGET)/debug/services $@
 
 .PHONY: provider
-provider: provider-generate ## Build only the plugin into bin/
+provider: ## Build only the plugin into bin/
+	@echo "[1/2] Building the generator and generating the package"
+	@$(MAKE) provider-generate
+	@echo "[2/2] Building the plugin, which takes several minutes the first time"
 	$(CARGO) build --profile provider $(SHIPPED) --bin $(PLUGIN)
 	@$(call copy_to_bin,provider,$(PLUGIN))
 

@@ -148,11 +148,7 @@ pub fn is_command(argument: &OsStr) -> bool {
 
 /// Runs the command given by the process's arguments.
 pub fn run(catalog: Catalog) -> ExitCode {
-    let plugin_usage = format!(
-        "As a plugin (with --lumi, for the 2017 lumirpc protocol):\n{}",
-        protocol::plugin::arguments::usage(PROGRAM)
-    );
-    let matches = Cli::command().version(&*version().leak()).after_long_help(plugin_usage).get_matches();
+    let matches = Cli::command().version(&*version().leak()).get_matches();
     let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     let out = &mut io::stdout().lock();
     let result = match cli.command {

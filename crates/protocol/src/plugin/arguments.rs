@@ -149,7 +149,7 @@ fn parse_number(flag: &str, value: String) -> Result<i64, ArgumentError> {
 }
 
 /// The usage text of the plugin `program`.
-pub fn usage(program: &str) -> String {
+pub(super) fn usage(program: &str) -> String {
     let mut text = format!("Usage: {program} [flags] [engine-address]\n");
     for (name, flag_type, help) in FLAGS {
         let value = match flag_type {

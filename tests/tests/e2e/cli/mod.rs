@@ -107,10 +107,9 @@ fn version_and_help_identify_the_binary() {
     let lock: Json = serde_json::from_slice(&fs::read(repository().join("cf-schemas/lock.json")).unwrap()).unwrap();
     let pin = format!("cfn-lint {}", lock["version"].as_str().unwrap());
     assert_contains(&output(&mut provider(&["--version"]), 0), &[VERSION, "commit ", &pin]);
-    assert_contains(
-        &output(&mut provider(&["--help"]), 0),
-        &["Pulumi provider for AWS", "install --as", "-logtostderr"],
-    );
+    let help = output(&mut provider(&["--help"]), 0);
+    assert_contains(&help, &["Pulumi provider for AWS", "install --as", "check-plan"]);
+    assert!(!help.contains("-logtostderr") && !help.contains("--lumi"), "{help}");
     assert_contains(&output(&mut provider(&["docter"]), 2), &["'doctor'"]);
 }
 
