@@ -12,6 +12,7 @@
 //! | `list` | List, a page at a time |
 //! | `resources`, `functions` | the hand-written resources; Invoke |
 //! | `stack` | rules across the resources, providers and runs of a stack: regions, accounts, imports, reverts, deletion and emptying |
+//! | `pulumi_files` | finding and parsing the files of a project and its stacks |
 //! | `classic_settings` | whether the stack's `aws:*` settings select another account or region |
 //! | `adopted` | the state of a resource that the converter takes over from a CloudFormation stack or a discovery |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
@@ -28,6 +29,7 @@ mod list;
 mod packages;
 pub mod process;
 mod published_sdk;
+mod pulumi_files;
 mod registry;
 mod resources;
 pub mod rpc;

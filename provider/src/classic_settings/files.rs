@@ -10,9 +10,7 @@ use serde_json::Value as Json;
 use value::Urn;
 
 use super::{Settings, is_empty};
-
-/// In the engine's order.
-const EXTENSIONS: [&str; 3] = ["json", "yaml", "yml"];
+use crate::pulumi_files::{self, EXTENSIONS};
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
@@ -66,19 +64,7 @@ fn find_project<'a>(folders: &'a [PathBuf], name: &str) -> Option<(&'a Path, &'s
 }
 
 fn parse<T: DeserializeOwned + Default>(path: &Path) -> Option<T> {
-    let bytes = path.is_file().then(|| std::fs::read(path).ok())??;
-    let (text, ..) = encoding_rs::UTF_8.decode(&bytes);
-    if path.extension().is_some_and(|extension| extension == "json") {
-        return serde_json::from_str(&text).ok();
-    }
-    let options = serde_saphyr::options! {
-        with_snippet: false,
-        strict_booleans: true,
-        budget: serde_saphyr::budget! { enforce_alias_anchor_ratio: false },
-    };
-    let mut source = text.as_bytes();
-    let first = serde_saphyr::read_with_options(&mut source, options).next();
-    first.unwrap_or_else(|| Ok(T::default())).ok()
+    path.is_file().then(|| pulumi_files::read(path).ok())?
 }
 
 fn add(settings: &mut Settings, key: &str, value: &Json) {

@@ -4,20 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, anyhow, ensure};
+use anyhow::{Context, Result, ensure};
 use semver::Version;
 use serde::Deserialize;
 
 use super::PROGRAM;
-use crate::published_sdk;
+use crate::{published_sdk, pulumi_files};
 
-const EXTENSIONS: [&str; 3] = ["json", "yaml", "yml"];
 pub(super) const PACKAGE: &str = "aws-native";
 /// The parent of the folders of `install --project`. Archives skip it, so code that is zipped from `.` does not change.
 pub(super) const INSTALL_FOLDER: &str = ".pulumi";
 
 /// A project file, or the `PulumiPlugin.yaml` of a local package.
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
 pub(super) struct Project {
     #[serde(skip)]
     pub(super) directory: PathBuf,
@@ -73,17 +72,8 @@ impl Project {
 
     /// Reads the file with this stem in `start` or the closest directory above it.
     fn nearest(start: &Path, stem: &str) -> Result<Option<Self>> {
-        let names = EXTENSIONS.map(|extension| format!("{stem}.{extension}"));
-        let mut paths = start.ancestors().flat_map(|directory| names.iter().map(|name| directory.join(name)));
-        let Some(path) = paths.find(|path| path.is_file()) else { return Ok(None) };
-        let bytes = fs::read(&path).with_context(|| format!("failed to read {}", path.display()))?;
-        let source =
-            String::from_utf8(bytes).map_err(|_| anyhow!("{} is not UTF-8; save it as that", path.display()))?;
-        // The parser's own message quotes the file, which may contain secrets.
-        let project: Self = serde_saphyr::from_str(&source).map_err(|error| {
-            let line = error.location().map_or(1, |location| location.line());
-            anyhow!("{}:{line}: invalid project file; `pulumi preview` shows details", path.display())
-        })?;
+        let Some(path) = pulumi_files::nearest(start, stem) else { return Ok(None) };
+        let project: Self = pulumi_files::read(&path)?;
         Ok(Some(Self { directory: path.with_file_name(""), file: path, ..project }))
     }
 

@@ -1,11 +1,13 @@
-//! Appends the `plugins` block to a project file without changing any other byte, or what the rest means.
+//! Adds the `plugins` block to a project file without changing any other byte, or what the rest means.
 //!
 //! The engine caches a schema only under a version, which a YAML program seldom requests. An entry with a `version` gives
 //! it one, but serves no other, so a second entry with the same folder keeps those from the Go provider.
 
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use serde_json::{Value as Json, json};
 
 use super::project::PACKAGE;
+use crate::pulumi_files;
 
 /// The entries that select the plugin in one folder.
 pub(super) struct Block {
@@ -29,8 +31,39 @@ impl Block {
     }
 }
 
-/// The text to append to `source`, if the result is one document with the old value and the block.
-pub(super) fn appendix(source: &str, block: &Block) -> Option<String> {
+/// Bytes to insert into a file.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Insertion {
+    pub(super) offset: usize,
+    pub(super) bytes: Vec<u8>,
+}
+
+/// Returns what adds the block to the end of the file's first document, in the file's encoding.
+pub(super) fn insertion(file: &[u8], block: &Block) -> Option<Insertion> {
+    let encoding = Encoding::for_bom(file).map_or(UTF_8, |(encoding, _)| encoding);
+    let source = encoding.decode_without_bom_handling_and_without_replacement(file)?;
+    // encoding_rs has no encoder for UTF-16.
+    let encode = |text: &str| match encoding {
+        it if it == UTF_16LE => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        it if it == UTF_16BE => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        _ => Vec::from(text),
+    };
+
+    let whole = parse(&source)?;
+    // The first marker may open the document.
+    let markers = source.match_indices('\n').map(|(at, _)| at + 1).filter(|at| is_document_marker(&source[*at..]));
+    let mut documents = markers.take(2).chain([source.len()]).map(|end| &source[..end]);
+    let document = documents.find(|document| parse(document).as_ref() == Some(&whole))?;
+    Some(Insertion { offset: encode(document).len(), bytes: encode(&appendix(document, block)?) })
+}
+
+fn is_document_marker(rest: &str) -> bool {
+    let after = rest.strip_prefix("---").or_else(|| rest.strip_prefix("..."));
+    after.is_some_and(|after| after.chars().next().is_none_or(char::is_whitespace))
+}
+
+/// The text to append to one document, if the result has the old value and the block.
+fn appendix(source: &str, block: &Block) -> Option<String> {
     let mut expected = parse(source)?;
     if expected.as_object_mut()?.insert("plugins".to_owned(), block.json()).is_some() {
         return None;
@@ -51,7 +84,7 @@ pub(super) fn appendix(source: &str, block: &Block) -> Option<String> {
 }
 
 fn parse(source: &str) -> Option<Json> {
-    serde_saphyr::from_str(source).ok()
+    pulumi_files::parse_yaml(source).ok()
 }
 
 /// Whether a final newline would become a part of the last value. The comparison of values misses that, because our parser
@@ -90,8 +123,31 @@ mod tests {
             ("name: shop\ndescription: |-\n  one", format!("\n{block}")),
             ("base: &base {a: 1}\nconfig:\n  <<: *base\n  1: 2\n", block.clone()),
         ] {
-            assert_eq!(appendix(source, &cached()), Some(expected), "{source:?}");
+            let expected = Insertion { offset: source.len(), bytes: expected.into() };
+            assert_eq!(insertion(source.as_bytes(), &cached()), Some(expected), "{source:?}");
         }
+    }
+
+    #[test]
+    fn block_ends_the_first_document_in_the_encoding_of_the_file() {
+        let encodings: [fn(&str) -> Vec<u8>; 3] = [
+            |text| text.into(),
+            |text| text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            |text| text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        ];
+        for (document, rest) in [
+            ("name: café\n", ""),
+            ("name: café\n", "..."),
+            ("# ours\n---\nname: shop\n", "--- # empty\n"),
+            ("name: shop\ntext: |\n  ---\n", "---\nname: other\n---\n"),
+        ] {
+            for encode in encodings {
+                let document = encode(&format!("\u{feff}{document}"));
+                let expected = Insertion { offset: document.len(), bytes: encode(&format!("{}\n", cached().yaml())) };
+                assert_eq!(insertion(&[document, encode(rest)].concat(), &cached()), Some(expected), "{rest:?}");
+            }
+        }
+        assert_eq!(insertion(b"name: caf\xe9\n", &cached()), None);
     }
 
     #[test]
@@ -103,13 +159,10 @@ mod tests {
             "name: shop\nplugins: {analyzers: []}\n",
             "{name: shop}\n",
             "{\"name\": \"shop\"}",
-            "name: shop\n...\n",
-            "name: shop\n---\n",
-            "name: shop\n---\nname: other\n",
             "- name\n",
             "",
         ] {
-            assert_eq!(appendix(source, &cached()), None, "{source:?}");
+            assert_eq!(insertion(source.as_bytes(), &cached()), None, "{source:?}");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
-use std::io::Write;
+use std::io::{self, Seek, SeekFrom, Write};
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use aws::config::lock::{self, Setting};
@@ -12,6 +12,7 @@ use semver::Version;
 
 use super::plugin_cache::{binary_in, is_this_provider};
 use super::project::{PACKAGE, Project};
+use super::project_file::Insertion;
 use super::stack::{Lock, Stack};
 use super::{PROGRAM, VERSION, doctor, parse_version, project_file, project_install};
 use crate::catalog::Catalog;
@@ -33,8 +34,28 @@ pub(super) struct Arguments {
 struct Plan {
     /// The version of the copy. `None` if the project file selects a binary in a folder of the user's own.
     copy: Option<Version>,
-    /// The project file, open for appending, and the text to append.
-    appendix: Option<(File, String)>,
+    edit: Option<Edit>,
+}
+
+/// The addition to the project file. It is written in place, which keeps links and permissions.
+struct Edit {
+    file: File,
+    old: Vec<u8>,
+    insertion: Insertion,
+}
+
+impl Edit {
+    fn write(mut self) -> io::Result<()> {
+        let Insertion { offset, bytes } = &self.insertion;
+        let rest = self.old.get(*offset..).unwrap_or_default();
+        let mut write = |bytes: &[u8]| {
+            self.file.seek(SeekFrom::Start(*offset as u64))?;
+            self.file.write_all(bytes)?;
+            self.file.set_len((offset + bytes.len()) as u64)
+        };
+        // A full disk must not leave half a block.
+        write(&[bytes, rest].concat()).inspect_err(|_| drop(write(rest)))
+    }
 }
 
 pub(super) async fn run(arguments: &Arguments, catalog: Catalog, out: &mut impl Write) -> Result<()> {
@@ -97,7 +118,7 @@ impl Plan {
             && project.declared_version().is_none()
             && is_this_provider(&binary_in(&project.directory.join(&entry.path))).unwrap_or(false)
         {
-            return Ok(Self { copy: None, appendix: None });
+            return Ok(Self { copy: None, edit: None });
         }
 
         let sdk = match requested.cloned().or_else(|| project.declared_version()) {
@@ -106,21 +127,20 @@ impl Plan {
         };
         let version = project_install::folder_version(project, &[sdk])?;
         if project_install::is_selected(project, &version) {
-            return Ok(Self { copy: Some(version), appendix: None });
+            return Ok(Self { copy: Some(version), edit: None });
         }
 
         let file = project.file.display();
-        let source = fs::read_to_string(&project.file).with_context(|| format!("failed to read {file}"))?;
-        let Some(text) = project_file::appendix(&source, &project_install::block(project, &version)) else {
+        let old = fs::read(&project.file).with_context(|| format!("failed to read {file}"))?;
+        let Some(insertion) = project_file::insertion(&old, &project_install::block(project, &version)) else {
             bail!(
-                "the `plugins` block cannot be appended, because the project file has that key already, is not YAML in \
-                 block style, or ends with `...` or inside a `|` or `>` value.\n{}\n\nThen run this command again.",
+                "the `plugins` block cannot be added, because the project file has that key already, is not YAML in \
+                 block style, or ends inside a `|` or `>` value.\n{}\n\nThen run this command again.",
                 project_install::edit_by_hand(project, &version)
             );
         };
-        let opened =
-            File::options().append(true).open(&project.file).with_context(|| format!("cannot write {file}"))?;
-        Ok(Self { copy: Some(version), appendix: Some((opened, text)) })
+        let file = File::options().write(true).open(&project.file).with_context(|| format!("cannot write {file}"))?;
+        Ok(Self { copy: Some(version), edit: Some(Edit { file, old, insertion }) })
     }
 
     /// Copies first, because Pulumi fails while the block names a missing folder.
@@ -133,13 +153,10 @@ impl Plan {
         }
 
         let name = project.file.display();
-        let Some((mut file, text)) = self.appendix else {
+        let Some(edit) = self.edit else {
             return Ok(writeln!(out, "{name} already selects this provider.")?);
         };
-        let length = file.metadata()?.len();
-        // A full disk must not leave half a block.
-        let appended = file.write_all(text.as_bytes()).inspect_err(|_| drop(file.set_len(length)));
-        appended.with_context(|| format!("failed to write {name}"))?;
+        edit.write().with_context(|| format!("failed to write {name}"))?;
         Ok(writeln!(out, "Added the `plugins` block to {name}")?)
     }
 }

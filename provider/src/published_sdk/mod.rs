@@ -14,6 +14,8 @@ use std::path::Path;
 
 use semver::Version;
 
+use crate::pulumi_files;
+
 pub(crate) mod import;
 mod missing;
 pub(crate) mod schema;
@@ -43,11 +45,8 @@ pub(crate) fn version_without(token: &str) -> Option<&'static str> {
 
 /// Whether the project around the working directory, which the engine sets, is a YAML program and so has no SDK.
 pub(crate) fn is_yaml_project() -> bool {
-    let directory = std::env::current_dir().unwrap_or_default();
-    let names = ["Pulumi.json", "Pulumi.yaml", "Pulumi.yml"];
-    let mut files = directory.ancestors().flat_map(|directory| names.map(|name| directory.join(name)));
-    let source = files.find_map(|file| std::fs::read_to_string(file).ok());
-    let project = source.and_then(|source| serde_saphyr::from_str::<serde_json::Value>(&source).ok());
+    let file = pulumi_files::nearest(&std::env::current_dir().unwrap_or_default(), "Pulumi");
+    let project = file.and_then(|file| pulumi_files::read::<serde_json::Value>(&file).ok());
     project.is_some_and(|project| project["runtime"] == "yaml" || project["runtime"]["name"] == "yaml")
 }
 

@@ -124,6 +124,19 @@ fn version_must_be_certain_and_every_stack_readable() {
 }
 
 #[test]
+fn project_file_in_utf16_that_ends_with_a_marker_is_switched() {
+    let project = Project::new();
+    let file = project.sandbox.program().join("Pulumi.yaml");
+    let utf16 = |text: String| Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes));
+    fs::write(&file, utf16(format!("\u{feff}{PROGRAM}---\n"))).unwrap();
+    assert_contains(&project.run(&["switch", "--as", "1.84.0"], 0), &["Added the `plugins` block"]);
+    let written = fs::read(&file).unwrap();
+    assert!(written.starts_with(&utf16(format!("\u{feff}{PROGRAM}plugins:\n"))));
+    assert!(written.ends_with(&utf16("\n---\n".to_owned())));
+    assert_contains(&project.run(&["switch"], 0), &["already selects"]);
+}
+
+#[test]
 fn project_file_that_cannot_take_the_block_stops_every_step() {
     let project = Project::new();
     let other = "plugins:\n  providers: [{name: aws-native, path: ., version: 1.80.0}]\n";
@@ -133,10 +146,6 @@ fn project_file_that_cannot_take_the_block_stops_every_step() {
         assert_contains(&project.run(&["switch", "--as", "1.84.0"], 1), &["nothing was changed", step, BLOCK]);
         project.assert_unswitched(&program);
     }
-
-    let utf16 = Vec::from_iter(format!("\u{feff}{PROGRAM}").encode_utf16().flat_map(u16::to_le_bytes));
-    fs::write(project.sandbox.program().join("Pulumi.yaml"), utf16).unwrap();
-    assert_contains(&project.run(&["switch", "--as", "1.84.0"], 1), &["is not UTF-8; save it as that"]);
 
     // A folder of the user's own stays in use.
     let folder = built(PLUGIN).unwrap().with_file_name("");
