@@ -16,8 +16,8 @@ const QUEUE: &str = "AWS::SQS::Queue";
 const PROGRAM: &str = "examples/renamed-queue/Pulumi.yaml";
 const COMMAND: &str = "$ pulumi up --yes    # after a change of queueName from orders to orders-v2";
 const NO_PEER: &str = "For the Go provider's half, download its plugin and name the folder:
-    pulumi plugin install resource aws-native 1.74.1
-    make demo-peer PEER=\"$HOME/.pulumi/plugins/resource-aws-native-v1.74.1\"";
+    pulumi plugin install resource aws-native 1.89.0
+    make demo-peer PEER=\"$HOME/.pulumi/plugins/resource-aws-native-v1.89.0\"";
 const SAME_RESULTS: &str = "The results are equal. PEER probably has this provider, which `install --as` puts in the \
                             place of the Go provider.";
 

@@ -22,7 +22,7 @@ pub(crate) const PEER_PATHS: [&str; 6] = [
     "src/aws-cloudformation-docs/CloudFormationDocumentation.json",
 ];
 const GO_ARGUMENTS: [&str; 7] =
-    ["--schema-folder", "aws-cloudformation-schema", "--version", "1.74.1", "--metadata-folder", "meta", "schema"];
+    ["--schema-folder", "aws-cloudformation-schema", "--version", "1.89.0", "--metadata-folder", "meta", "schema"];
 
 /// Returns the results, and the times of our generator's stages.
 pub(crate) fn measure(peer: Option<&Path>, runs: usize) -> Result<(Vec<Row>, String)> {

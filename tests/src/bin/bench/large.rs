@@ -6,7 +6,7 @@ use ::tests::scenarios::bench::large::{Case, Cost, Providers};
 use ::tests::scenarios::bench::table::Row;
 use anyhow::Result;
 
-use crate::targets::{COSTLY_KINDS, MAX_COSTLY_RATIO, MAX_LARGE_GROWTH, MAX_LARGE_RATIO, NEWER_THAN_GO};
+use crate::targets::{COSTLY_KINDS, MAX_COSTLY_RATIO, MAX_LARGE_GROWTH, MAX_LARGE_RATIO};
 
 const HEADER: &str = "| Row | N | CPU at N (ms) | CPU at 10 N (ms) | Growth | Ratio at N | Ratio at 10 N | Missed |\n\
                       |---|--:|--:|--:|--:|--:|--:|---|";
@@ -41,7 +41,7 @@ pub(crate) async fn measure(binaries: &[PathBuf], cases: &[Case], runs: usize) -
 
         let [at_small, at_large] = ratios.map(|pair| cell(pair.and_then(ratio), 2));
         let cells = [times(&small), times(&large), cell(growth.and_then(ratio), 1), at_small, at_large];
-        let lacks_ratio = has_peer && lacks_ratio(&kind(case), ratios);
+        let lacks_ratio = has_peer && lacks_ratio(ratios);
         println!("| {case} | {size} | {} | {} |", cells.join(" | "), missed(growth, ratios, max_ratio, lacks_ratio));
 
         compared += u32::from(!lacks_ratio);
@@ -74,8 +74,8 @@ fn kind(case: Case) -> String {
 }
 
 /// A case that the Go provider does not complete would otherwise meet every limit on the ratio.
-fn lacks_ratio(kind: &str, beside_go: [Option<Pair>; 2]) -> bool {
-    kind != NEWER_THAN_GO && beside_go.into_iter().any(|pair| pair.and_then(ratio).is_none())
+fn lacks_ratio(beside_go: [Option<Pair>; 2]) -> bool {
+    beside_go.into_iter().any(|pair| pair.and_then(ratio).is_none())
 }
 
 /// Returns `None` if ours did not complete.
@@ -118,14 +118,12 @@ fn cell(value: Option<f64>, decimals: usize) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{NEWER_THAN_GO, kind, lacks_ratio, selected};
+    use super::lacks_ratio;
 
     #[test]
-    fn only_the_newer_kind_may_lack_a_ratio() {
+    fn row_needs_a_ratio_at_both_sizes() {
         let (compared, alone) = (Some((1.0, Some(2.0))), Some((1.0, None)));
-        assert!(!lacks_ratio("dashboard", [compared, compared]));
-        assert!(lacks_ratio("dashboard", [compared, alone]));
-        assert!(!lacks_ratio(NEWER_THAN_GO, [alone, alone]));
-        assert!(selected(&[]).into_iter().any(|case| kind(case) == NEWER_THAN_GO));
+        assert!(!lacks_ratio([compared, compared]));
+        assert!(lacks_ratio([compared, alone]));
     }
 }

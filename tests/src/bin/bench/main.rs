@@ -4,7 +4,7 @@
 //! selects; one that fails does not stop the others. `CHART=FILE` draws the Pulumi commands as an SVG chart.
 //!
 //! Without `PEER`, only this provider is measured, and the targets that refer to Go are not checked. `PEER` is a directory
-//! outside the repository, with these files of version 1.74.1 of pulumi/pulumi-aws-native, at commit 43eed3b017. Only the
+//! outside the repository, with these files of version 1.89.0 of pulumi/pulumi-aws-native, at commit ddb69ae2c5. Only the
 //! part `generator` needs more than the first.
 //!
 //! | In `PEER` | Contents |

@@ -69,9 +69,6 @@ pub(crate) const COSTLY_KINDS: [&str; 2] = [
     "ipv6-set",
 ];
 
-/// The kind whose type the Go provider has only if it is generated from newer schemas than its own.
-pub(crate) const NEWER_THAN_GO: &str = "glue-columns";
-
 /// Sets the targets of a part's rows. A target without a row is an error, so that renaming a metric cannot drop it.
 pub(crate) fn apply(part: Part, rows: &mut [Row]) -> Result<()> {
     for (_, metric, limit) in TARGETS.iter().filter(|(owner, ..)| *owner == part) {
