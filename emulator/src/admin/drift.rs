@@ -69,7 +69,7 @@ impl Admin {
         scope::check(&location.account, region).map_err(invalid)?;
 
         let desired = model.map_or_else(|| self.generate(&location.type_name, Size::Minimal), Ok)?;
-        Validator::new(&resource, &core.patterns).model(&desired).map_err(invalid)?;
+        Validator::of_requests(&resource, &core.patterns).model(&desired).map_err(invalid)?;
         if let Some((code, message)) = core.handler_rules(&resource.name).rejection(Write::Create, &desired) {
             return Err(invalid(message.unwrap_or_else(|| code.name().to_owned())));
         }

@@ -44,7 +44,7 @@ impl Admin {
             let current = json::stored(&found.model);
             let model = patch::apply(&document.to_string(), &current).map_err(invalid)?;
             if check == Check::On {
-                Validator::new(&resource, &core.patterns).model(&model).map_err(invalid)?;
+                Validator::of_requests(&resource, &core.patterns).model(&model).map_err(invalid)?;
             }
             // The new record has no read lag, so the next read sees this change.
             let changed = core.record(&resource, &model).map_err(invalid)?;

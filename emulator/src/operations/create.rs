@@ -130,7 +130,7 @@ fn desired_state(core: &Core, resource: &ResourceType, text: &str) -> Result<Des
     if switches.coerce == Coerce::Cfn {
         coerce::apply(resource, &mut desired);
     }
-    Validator::new(resource, &core.patterns).model(&desired).map_err(ApiError::validation)?;
+    Validator::of_requests(resource, &core.patterns).model(&desired).map_err(ApiError::validation)?;
     identifier::remove_empty_parts(resource, &mut desired).map_err(ApiError::validation)?;
 
     if rejection.is_none() && tags::sets_reserved(resource, &Value::Null, &desired) {

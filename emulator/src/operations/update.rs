@@ -129,8 +129,7 @@ fn patched(
     if switches.coerce == Coerce::Cfn {
         coerce::apply(resource, &mut patched);
     }
-    let validator = Validator::new(resource, &core.patterns);
-    validator.model(&patched).map_err(ApiError::validation)?;
+    Validator::of_requests(resource, &core.patterns).model(&patched).map_err(ApiError::validation)?;
 
     let facts = core.service_data.for_type(&resource.name);
     let rejection = rejection(&facts, switches.conditional, resource, &current, &patched).or(by_rule);
@@ -145,6 +144,7 @@ fn patched(
     }
 
     let references = missing_reference::added(call, resource, &patched, &[&stored, &current]);
+    let validator = Validator::new(resource, &core.patterns);
     // Before defaults are added, because some depend on the values that stay.
     removals::restore(removals, &update, |model| validator.model(model).is_ok(), &mut patched);
     rules.prefer_copies(&update, &mut patched);

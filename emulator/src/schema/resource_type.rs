@@ -60,7 +60,7 @@ pub(crate) struct ResourceType {
     pub(crate) create_only: Vec<InstancePath>,
     pub(crate) write_only: Vec<InstancePath>,
     pub(crate) schema: Value,
-    /// Whether cfn-lint's keywords for objects are enforced.
+    /// Whether cfn-lint's keywords for objects, and its conditions, are enforced.
     pub(crate) is_linted: bool,
     transforms: OnceLock<Transforms>,
 }

@@ -16,7 +16,7 @@ use super::values::Throttle;
 /// Switches that control the emulator's behavior.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Switches {
-    /// Enforces requiredXor, requiredOr, dependentRequired and dependentExcluded. Off by default.
+    /// Enforces requiredXor, requiredOr, dependentRequired, dependentExcluded, if and not. Off by default.
     pub linter_keywords: bool,
     /// Treats schema warnings as start-up errors. Off by default.
     pub strict_schemas: bool,

@@ -83,7 +83,7 @@ pub const SWITCHES: &[Switch] = &[
     on_off!(
         "linter-keywords",
         linter_keywords,
-        "Enforces requiredXor, requiredOr, dependentRequired and dependentExcluded"
+        "Enforces requiredXor, requiredOr, dependentRequired, dependentExcluded, if and not"
     ),
     on_off!("strict-schemas", strict_schemas, "Exits with code 5 if the schemas have warnings"),
     choice!("unprovisionable", unprovisionable, Unprovisionable, "Handling of non-provisionable types"),

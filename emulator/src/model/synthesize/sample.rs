@@ -29,9 +29,8 @@ const MAX_PROPERTIES: usize = 256;
 
 /// Returns a valid desired state, or `None` if none is found.
 pub(crate) fn sample(resource: &ResourceType, patterns: &Patterns, context: &Context<'_>, size: Size) -> Option<Value> {
-    let validator = Validator::new(resource, patterns);
     let own_name = context.entropy.within("own name").lower(12);
-    let generated = |optional_depth: usize| {
+    let generated = |validator, optional_depth: usize| {
         let generator = Generator { resource, validator, context, own_name: own_name.clone(), optional_depth };
         let desired = generator.value(&resource.schema, context.kind, &context.entropy)?;
         make_valid(resource, &validator, desired)
@@ -41,7 +40,9 @@ pub(crate) fn sample(resource: &ResourceType, patterns: &Patterns, context: &Con
         Size::Minimal => &[0, 2, 3],
         Size::Maximal => &[MAX_OPTIONAL_DEPTH, 4, 2, 0],
     };
-    levels.iter().find_map(|optional_depth| generated(*optional_depth))
+    // cfn-lint's conditions make a state more realistic, but the generator cannot meet those that fix other properties.
+    let validators = [Validator::new(resource, patterns), Validator::of_requests(resource, patterns)];
+    validators.into_iter().find_map(|validator| levels.iter().find_map(|depth| generated(validator, *depth)))
 }
 
 /// Removes nested read-only values and, if needed for validity, one conflicting property.

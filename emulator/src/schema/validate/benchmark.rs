@@ -44,7 +44,7 @@ fn minimal_states_of_all_types_are_valid() {
     for type_name in library.type_names() {
         let (resource, Some(state)) = generate(type_name) else { continue };
         let state = state.unwrap_or_else(|| panic!("{type_name}: no state was found that the schema accepts"));
-        let validator = Validator::new(&resource, &patterns);
+        let validator = Validator::of_requests(&resource, &patterns);
         assert_eq!(validator.model(&state), Ok(()), "{type_name}");
         let start = Instant::now();
         for _ in 0..REPEATS {

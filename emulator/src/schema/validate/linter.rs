@@ -54,6 +54,19 @@ mod tests {
     }
 
     #[test]
+    fn conditions_reject_a_request_only_on_demand() {
+        let schema =
+            json!({"allOf": [{"if": {"required": ["A"]}, "then": {"required": ["B"]}}], "not": {"required": ["C"]}});
+        for is_linted in [false, true] {
+            let resource = ResourceType::new("A::B::C".to_owned(), schema.clone()).linted(is_linted);
+            let patterns = Patterns::default();
+            let is_rejected = |model| Validator::of_requests(&resource, &patterns).model(&model).is_err();
+            assert_eq!([json!({"A": 1}), json!({"C": 1})].map(is_rejected), [is_linted; 2]);
+            assert!(!is_rejected(json!({"A": 1, "B": 1})));
+        }
+    }
+
+    #[test]
     fn linter_keywords_are_enforced_on_demand() {
         let schema = json!({
             "requiredXor": ["A", "B"],

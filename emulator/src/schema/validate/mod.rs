@@ -35,11 +35,18 @@ pub(crate) struct Validator<'t> {
     exempts_read_only: bool,
     /// Whether this is within `if` or `not`, where ignoring `enumCaseInsensitive` would reject valid models.
     is_condition: bool,
+    /// Whether `if` and `not` count. AWS's schemas cannot have them, so they are cfn-lint's model of the service.
+    has_conditions: bool,
 }
 
 impl<'t> Validator<'t> {
     pub(crate) fn new(resource: &'t ResourceType, patterns: &'t Patterns) -> Validator<'t> {
-        Validator { resource, patterns, exempts_read_only: true, is_condition: false }
+        Validator { resource, patterns, exempts_read_only: true, is_condition: false, has_conditions: true }
+    }
+
+    /// A validator of what Cloud Control rejects before it calls a handler.
+    pub(crate) fn of_requests(resource: &'t ResourceType, patterns: &'t Patterns) -> Validator<'t> {
+        Validator { has_conditions: resource.is_linted, ..Validator::new(resource, patterns) }
     }
 
     /// Validates a model, returning the AWS error message on failure.
@@ -172,6 +179,9 @@ impl<'t> Validator<'t> {
             violations.append(failures);
         }
 
+        if !self.has_conditions {
+            return;
+        }
         let as_condition = Validator { is_condition: true, ..*self };
         if let Some(excluded) = keywords.get("not")
             && as_condition.is_valid(excluded, value, location, indirections + 1)
