@@ -715,12 +715,6 @@ AWS::EC2::Route:
     evidence: seen
 
 AWS::EC2::SecurityGroup:
-  - paths: [/GroupName]
-    matching: ^sg-
-    then:
-      reject: { on: create, message: "Value for parameter GroupName is invalid. Group names may not be in the format sg-*." }
-    source: EC2 API reference, CreateSecurityGroup
-    evidence: inferred
   - paths: [/SecurityGroupIngress]
     tags-only: true
     then: ignore

@@ -202,7 +202,6 @@ fn reserved_name_prefixes_are_rejected() {
     for (type_name, property, name) in [
         ("AWS::SSM::Parameter", "Name", "SsmEndpoint-5ca7ff1"),
         ("AWS::SSM::Parameter", "Name", "awsRegion-5ca7ff1"),
-        ("AWS::EC2::SecurityGroup", "GroupName", "sg-5ca7ff1"),
         ("AWS::ElasticLoadBalancingV2::LoadBalancer", "Name", "internal-5ca7ff1"),
     ] {
         let event = client.create(type_name, &desired(&client, type_name, &json!({property: name})));
