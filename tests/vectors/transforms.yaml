@@ -576,10 +576,34 @@
   cases:
     - { on: {"CrlData": "-----END-----\n \n"}, value: "-----END-----" }
     - { on: {"CrlData": "a b"}, value: "a b" }
-- expression: "$replace(X509CertificateData, /\\s+$/, '')"
+- expression: "$contains(X509CertificateData, '-----BEGIN') ? $replace(X509CertificateData, /\\s+$/, '') : '-----BEGIN CERTIFICATE-----\\n' & $join($map([0..$floor(($length($replace(X509CertificateData, /\\s/, '')) - 1) / 64)], function($i) { $substring($replace(X509CertificateData, /\\s/, ''), $i * 64, 64) }), '\\n') & '\\n-----END CERTIFICATE-----'"
   cases:
-    - { on: {"X509CertificateData": "-----END-----\n \n"}, value: "-----END-----" }
-    - { on: {"X509CertificateData": "a b"}, value: "a b" }
+    - { on: {"X509CertificateData": "-----BEGIN-----\n \n"}, value: "-----BEGIN-----" }
+- expression: "$join([\"arn:.+?:rds:.+?:.+?:cluster:\", $lowercase(SourceDBClusterIdentifier)])"
+  cases:
+    - { on: {"SourceDBClusterIdentifier": "Orders"}, pattern: "arn:.+?:rds:.+?:.+?:cluster:orders", finds: "arn:aws:rds:eu-west-1:111122223333:cluster:orders", misses: "arn:aws:rds:eu-west-1:111122223333:cluster:other" }
+- expression: "$lowercase($string(Action))"
+  cases:
+    - { on: {"Action": "Retry"}, value: "retry" }
+- expression: "$uppercase($string(Action))"
+  cases:
+    - { on: {"Action": "Retry"}, value: "RETRY" }
+- expression: "Action"
+  cases:
+    - { on: {"Action": "Retry"}, value: "Retry" }
+    - { on: {"Other": "x"}, nothing: true }
+- expression: "$replace(Expression, /^rate\\(0 minutes?\\)$/, \"rate(0 hour)\")"
+  cases:
+    - { on: {"Expression": "rate(0 minute)"}, value: "rate(0 hour)" }
+    - { on: {"Expression": "rate(10 minutes)"}, value: "rate(10 minutes)" }
+- expression: "$replace(Expression, /^rate\\(60 minutes?\\)$/, \"rate(1 hour)\")"
+  cases:
+    - { on: {"Expression": "rate(60 minutes)"}, value: "rate(1 hour)" }
+    - { on: {"Expression": "rate(6 minutes)"}, value: "rate(6 minutes)" }
+- expression: "Expression"
+  cases:
+    - { on: {"Expression": "rate(5 minutes)"}, value: "rate(5 minutes)" }
+    - { on: {"Other": "x"}, nothing: true }
 - expression: "Name"
   cases:
     - { on: {"Name": "As-Given"}, value: "As-Given" }

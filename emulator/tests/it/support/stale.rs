@@ -4,7 +4,7 @@ use std::fmt::Debug;
 use std::io::Write as _;
 
 /// The cfn-lint version against which the data files and vectors were last reviewed.
-const REVIEWED_VERSION: &str = "1.64.0";
+const REVIEWED_VERSION: &str = "1.65.0";
 
 /// Asserts that none of `total` entries is stale.
 ///

@@ -87,6 +87,12 @@ async fn an_import_keeps_one_property_of_each_exclusive_group() {
             json!({ "type": "network", "subnets": ["subnet-1"] }),
         ),
         (
+            "ecs:Service",
+            json!({ "SchedulingStrategy": "DAEMON", "DesiredCount": 3 }),
+            json!({ "schedulingStrategy": "DAEMON" }),
+            json!({ "schedulingStrategy": "DAEMON" }),
+        ),
+        (
             "ec2:PlacementGroup",
             json!({ "Strategy": "spread", "PartitionCount": 2 }),
             json!({ "strategy": "spread" }),

@@ -209,7 +209,8 @@ fn import_encrypts_credentials_and_any_program_takes_it_over_without_a_write() {
 #[test]
 fn import_omits_a_generated_credential_from_its_inputs() {
     let key = |value: Json| resource("apigateway:ApiKey", json!({"name": "shop"})).with("value", value);
-    for (value, step) in [(Json::Null, "same"), (json!(CANARY), "same"), (json!("another-key"), "replace")] {
+    for (value, step) in [(Json::Null, "same"), (json!(CANARY), "same"), (json!("another-key-of-this-shop"), "replace")]
+    {
         let mut stack = Stack::disposable(&key(json!(CANARY)));
         let id = stack.state.remove(0).id;
         stack.import(&key(Json::Null), &id);

@@ -100,7 +100,8 @@ fn surplus<'a>(evaluator: &Evaluator, instance: &Instance<'a>, members: &Members
 fn selectors(node: Node<'_>) -> Vec<&str> {
     let rules = node.nodes("allOf").chain([node]).filter_map(Node::resolved);
     let conditions = rules.flat_map(|rule| [rule.node("if"), rule.node("not")]).flatten();
-    let tested = conditions.flat_map(|condition| condition.entries("properties"));
+    let parts = conditions.flat_map(|condition| condition.nodes("allOf").chain([condition]));
+    let tested = parts.flat_map(|part| part.entries("properties"));
     let by_value = tested.filter(|(_, test)| test.get("enum").or(test.get("const")).is_some()).map(|(name, _)| name);
     let required: Vec<&str> = node.nodes("oneOf").flat_map(|arm| arm.names("required")).collect();
     let shared = required.iter().copied().filter(|name| required.iter().filter(|other| *other == name).count() > 1);

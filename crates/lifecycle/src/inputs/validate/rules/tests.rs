@@ -212,10 +212,10 @@ fn advice_names_the_property_and_the_values() {
 #[test]
 fn inline_policies_of_queues_and_topics_are_checked() {
     let document = policy(&json!([{"Effect": "Allow", "Principle": "*", "Action": "*", "Resource": "*"}]));
-    let expected = r#"policyDocument.Statement[0]: has an unknown key; rename "Principle" to "Principal" (E3512)"#;
-    assert_warnings(
-        &["SQS::QueueInlinePolicy", "SNS::TopicInlinePolicy"].map(|name| (name, document.clone(), expected)),
-    );
+    let expected = r#"policyDocument.Statement[0]: has an unknown key; rename "Principle" to "Principal""#;
+    for (name, rule) in [("SQS::QueueInlinePolicy", "E3515"), ("SNS::TopicInlinePolicy", "E3512")] {
+        assert_warnings(&[(name, document.clone(), &format!("{expected} ({rule})"))]);
+    }
 }
 
 #[test]
