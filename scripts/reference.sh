@@ -15,20 +15,22 @@ fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-pages() { "${CARGO_TARGET_DIR:-target}/debug/pulumi-resource-aws-native" explain --pages="$1" >"$work/pages.jsonl"; }
+provider=${CARGO_TARGET_DIR:-target}/debug/pulumi-resource-aws-native
+pages() { "$provider" explain --pages="$1" >"$work/pages.jsonl"; }
+version() { "$provider" --version | cut -d ' ' -f 2; }
 case ${1:-} in
   build)
     [ ! -t 2 ] || echo "reference: reading the schema" >&2
     pages "${2:-}"
-    node $tool/build.js "$work/pages.jsonl" "$work/site"
+    node $tool/build.js "$(version)" "$work/pages.jsonl" "$work/site"
     rm -rf reference
     mv "$work/site" reference
     echo "Built reference/. To browse and search it, run: python3 -m http.server --bind 127.0.0.1 --directory reference" ;;
   check)
     CHROMIUM=${CHROMIUM:-$(command -v chromium)} || { echo "reference: install chromium, or set CHROMIUM to its path" >&2; exit 1; }
     export CHROMIUM
-    pages s3,sqs,resourceexplorer2
-    PAGES=$work/pages.jsonl node --test-reporter=spec $tool/site.test.js ;;
+    pages s3,sqs,lambda,resourceexplorer2
+    VERSION=$(version) PAGES=$work/pages.jsonl node --test-reporter=spec $tool/site.test.js ;;
   types) $tool/node_modules/.bin/tsc --project $tool ;;
   *) echo "usage: reference.sh build [SERVICES] | check | types" >&2; exit 2 ;;
 esac

@@ -1,5 +1,5 @@
 // Builds the site from the output of `explain --pages`: Eleventy writes the pages and Pagefind indexes them.
-// usage: node build.js PAGES OUTPUT
+// usage: node build.js VERSION PAGES OUTPUT
 import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
@@ -8,9 +8,10 @@ import { fileURLToPath } from "node:url";
 import Eleventy from "@11ty/eleventy";
 import { routes } from "./templates.js";
 
-const [input, output] = process.argv.slice(2).map((path) => resolve(path));
+const version = process.argv[2];
+const [input, output] = process.argv.slice(3).map((path) => resolve(path));
 process.chdir(fileURLToPath(new URL(".", import.meta.url)));
-const site = routes(readFileSync(input, "utf8").trim().split("\n").map((line) => JSON.parse(line)));
+const site = routes(readFileSync(input, "utf8").trim().split("\n").map((line) => JSON.parse(line)), version);
 
 progress(`writing ${site.size} pages`);
 // Only paths enter Eleventy's data, so that no template engine sees text from AWS.

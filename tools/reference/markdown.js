@@ -6,6 +6,10 @@ parser.disable(["image", "heading", "lheading", "hr", "reference", "strikethroug
 /** @param {string} url */
 parser.validateLink = (url) => /^https?:\/\//.test(url);
 parser.core.ruler.push("wildcards", ({ tokens }) => tokens.forEach((block) => restoreWildcards(block.children ?? [])));
+// Pulumi's schemas write a command with its prompt, which would be copied with it.
+parser.core.ruler.push("prompts", ({ tokens }) => {
+  for (const block of tokens) if (block.info === "sh") block.content = block.content.replace(/^\$ /gm, "");
+});
 
 export const escape = parser.utils.escapeHtml;
 

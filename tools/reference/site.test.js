@@ -9,16 +9,16 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
 import { markdown } from "./markdown.js";
 
-const input = process.env.PAGES;
-assert.ok(input, "PAGES is not set; run `make check-reference`");
+const { PAGES: input, VERSION: version } = process.env;
+assert.ok(input && version, "PAGES or VERSION is not set; run `make check-reference`");
 const root = new URL("site/", pathToFileURL(input));
 /** @param {string | URL} path */
 const read = (path) => readFileSync(new URL(path, root), "utf8");
 const markup = 'zebra <img src=x> {{ 6 | plus: 1 }} {% raw %} "&';
 const property = { name: markup, type: "<img>", required: true, text: markup };
 const sections = [{ title: "Inputs", text: markup, properties: [property] }];
-appendFileSync(input, JSON.stringify({ token: "aws-native:zoo:Cage", kind: "resource", text: markup, sections, types: [] }));
-execFileSync(process.execPath, [fileURLToPath(new URL("build.js", import.meta.url)), input, fileURLToPath(root)]);
+appendFileSync(input, JSON.stringify({ token: "aws-native:zoo:Cage", kind: "resource", text: `walrus ${markup}`, sections, types: [] }));
+execFileSync(process.execPath, [fileURLToPath(new URL("build.js", import.meta.url)), version, input, fileURLToPath(root)]);
 const paths = readdirSync(root, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html"));
 
 test("a slim site has the selected services, and a page has every section", () => {
@@ -99,7 +99,8 @@ describe("in Chromium", () => {
       ["BucketObject", "s3:BucketObject"],
       ["getQueue", "sqs:getQueue"],
       ["noncurrent_days", "s3:Bucket › s3:BucketNoncurrentVersionExpiration.noncurrentDays"],
-      ["zebra", "zoo:Cage"],
+      ["walrus", "zoo:Cage"],
+      ["zebra", `zoo:Cage › Inputs.${markup.replaceAll(" ", "")}`],
     ]) {
       await page.goto(`index.html?${new URLSearchParams({ q: query })}`);
       assert.equal(await firstHit(page).innerText(), title, query);
@@ -119,8 +120,30 @@ describe("in Chromium", () => {
     await page.waitForURL((url) => !url.search);
   });
 
+  test("a hit for words or a path opens the nearest heading or property", async () => {
+    const page = await newPage();
+    for (const [query, title, id] of [
+      ["lifecycle rule", "s3:Bucket", "s3:BucketLifecycleConfiguration.rules"],
+      ["visibility timeout", "sqs:Queue", "Inputs.visibilityTimeout"],
+      ["sqs long polling", "sqs:Queue", "Inputs.receiveMessageWaitTimeSeconds"],
+      ["sqs queue name", "sqs:Queue", "Inputs.queueName"],
+      ["sqs:Queue permissions", "sqs:Queue", "Permissions"],
+      ["s3:Bucket.lifecycleConfiguration", "s3:Bucket", "Inputs.lifecycleConfiguration"],
+      ["aws-native:s3:Bucket.tags", "s3:Bucket", "Inputs.tags"],
+      ["AWS::S3::Bucket.BucketName", "s3:Bucket", "Inputs.bucketName"],
+      ["s3:Bucket.lifecycleConfiguration.rules.transitions", "s3:Bucket", "s3:BucketRule.transitions"],
+      ["s3:BucketPolicy.bucket", "s3:BucketPolicy", "Inputs.bucket"],
+    ]) {
+      await page.goto(`index.html?${new URLSearchParams({ q: query })}`);
+      assert.equal(await firstHit(page).innerText(), `${title} › ${id}`, query);
+      assert.match(await page.locator(".pagefind-ui__result-excerpt").first().innerText(), /\w/, query);
+      await firstHit(page).click();
+      await assertShown(page, id);
+    }
+  });
+
   test("search says when any file of it cannot be loaded", async () => {
-    for (const file of ["pagefind-ui.js", "pagefind.js", "pagefind-entry.json", "pf_meta", "wasm.", "pf_index", "pf_fragment"]) {
+    for (const file of ["nearest.js", "pagefind-ui.js", "pagefind.js", "pagefind-entry.json", "pf_meta", "wasm.", "pf_index", "pf_fragment"]) {
       for (const isMissing of [true, false]) {
         const page = await newPage();
         await page.route((url) => url.pathname.includes(file), (route) => (isMissing ? route.fulfill({ status: 404 }) : route.abort()));
@@ -155,5 +178,54 @@ describe("in Chromium", () => {
     await page.getByRole("button", { name: "Copy" }).first().click();
     await page.getByRole("button", { name: "Copied" }).waitFor();
     assert.match(await page.evaluate(() => navigator.clipboard.readText()), /type: aws-native:sqs:Queue\n/);
+  });
+
+  test("only a type that the published SDK lacks says so, and shows how to declare it", async () => {
+    const page = await newPage();
+    await page.goto("lambda/resources/Layer.html");
+    const declaration = await page.locator("#Declaration + div").innerText();
+    assert.match(declaration, /published SDK \S+ lacks this type[^]*CustomResource\("aws-native:lambda:Layer"/);
+    await page.goto("lambda/resources/LayerVersion.html");
+    assert.doesNotMatch(await page.locator("main").innerText(), /Declaration|published SDK/);
+  });
+
+  test("a copied import command runs in a shell, and the button recovers", async () => {
+    const page = await newPage({ permissions: ["clipboard-read", "clipboard-write"] });
+    await page.goto("lambda/resources/Permission.html");
+    const button = page.locator("#Import + button");
+    await button.click();
+    await button.getByText("Copied").waitFor();
+    const command = await page.evaluate(() => navigator.clipboard.readText());
+    const printed = execFileSync("sh", ["-c", `pulumi() { printf '%s,' "$@"; }; ${command}`], { encoding: "utf8" });
+    assert.equal(printed, "import,aws-native:lambda:Permission,example,FunctionName|Id,");
+    assert.equal(await page.locator("#Import ~ pre").first().textContent(), `${command}\n`);
+    await button.getByText("Copy", { exact: true }).waitFor();
+
+    for (const [language, code] of [["sh", "$HOME/run $ a"], ["yaml", "$ a"]]) {
+      assert.ok(markdown(`\`\`\`${language}\n${code}\n\`\`\``).includes(`>${code}\n<`), code);
+    }
+  });
+
+  test("the bar never covers the focus, and a focus in the bar does not scroll", async () => {
+    const page = await newPage({ viewport: { width: 1000, height: 400 } });
+    await page.goto("s3/resources/Bucket.html#s3:BucketRule");
+    for (let step = 0; step < 80; step++) {
+      await page.keyboard.press("Shift+Tab");
+      const [top, bottom] = await page.evaluate(() =>
+        [document.activeElement?.getBoundingClientRect().top, document.querySelector("nav")?.getBoundingClientRect().bottom]);
+      assert.ok(top !== undefined && bottom && top >= bottom, `after ${step} steps, the focus is at ${top}`);
+    }
+    const position = await page.evaluate(() => scrollY);
+    await page.locator("nav a").first().focus();
+    await page.keyboard.press("Tab");
+    assert.equal(await page.evaluate(() => scrollY), position);
+  });
+
+  test("the front page names the provider and its version", async () => {
+    const page = await newPage();
+    await page.goto("index.html");
+    assert.match(version, /^\d+\.\d+\.\d+\S*$/);
+    const sentence = await page.locator("h1 + p").innerText();
+    assert.ok(sentence.includes(`version ${version} of aws-native, a Pulumi provider for AWS`), sentence);
   });
 });

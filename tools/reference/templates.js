@@ -19,8 +19,9 @@ const TYPE_NAME = /\w+:\w+/g;
 /**
  * Maps each path to a function that renders it. Only a service's page lists its types, so the size is linear.
  * @param {Page[]} pages
+ * @param {string} version the provider's
  */
-export function routes(pages) {
+export function routes(pages, version) {
   /** @type {Map<string, () => string>} */
   const site = new Map();
   /** @type {Map<string, Page[]>} */
@@ -37,7 +38,7 @@ export function routes(pages) {
     site.set(`${service}/${pathOf(page)}`, () => typePage(service, page, counterparts.get(page.token)));
   }
   for (const [service, members] of services) site.set(`${service}/index.html`, () => servicePage(service, members));
-  return site.set("index.html", () => homePage([...services.keys()].sort()));
+  return site.set("index.html", () => homePage([...services.keys()].sort(), version));
 }
 
 /** @param {Page} page */
@@ -50,10 +51,16 @@ const link = (target, label) => `<a href="${escape(target)}">${escape(label)}</a
 /** @param {string[]} items */
 const list = (items) => `<ul class="columns">${items.map((item) => `<li>${item}</li>`).join("")}</ul>`;
 
-/** @param {string[]} services */
-function homePage(services) {
+/**
+ * @param {string[]} services
+ * @param {string} version
+ */
+function homePage(services, version) {
   const links = services.map((service) => link(`${service}/index.html`, service));
-  return layout("Services", "./", `<h1>Services</h1>${list(links)}`);
+  return layout("API reference", "./", `<h1>API reference</h1>
+<p>These pages describe version ${escape(version)} of <code>aws-native</code>, a Pulumi provider for AWS that is written
+in Rust and generated from CloudFormation's schemas.</p>
+<h2>Services</h2>${list(links)}`);
 }
 
 /**
@@ -124,6 +131,8 @@ function usersOfTypes(page) {
  */
 function sectionText({ title, text }, page) {
   if (title === "Example") return `<p>This program is in Pulumi YAML.</p>${markdown(text)}`;
+  // The program repeats names that a search should find at their descriptions.
+  if (title === "Declaration") return `<div data-pagefind-ignore>${markdown(text)}</div>`;
   if (title !== "Replacement") return markdown(text);
   const inputs = new Set(page.sections.find((part) => part.title === "Inputs")?.properties.map(({ name }) => name));
   // An item starts with an input, and the names after it are nested.

@@ -17,7 +17,8 @@
     import(`${bundle}pagefind.js`).catch(fail);
   };
 
-  const start = () => {
+  /** @param {typeof import("./nearest.js")} nearest */
+  const start = ({ narrow }) => {
     let query = new URLSearchParams(location.search).get("q") ?? "";
     // @ts-expect-error pagefind-ui.js defines this global, and has no type declarations.
     const search = new PagefindUI({
@@ -28,17 +29,11 @@
       noWorker: true,
       // By default, a short page such as RouteTable outranks the exact match, Route.
       ranking: { pageLength: 0, termFrequency: 0, termSimilarity: 10 },
+      // Only the type of a path such as s3:BucketPolicy.bucket selects the page.
       // The pages have visibilityTimeout for Python's visibility_timeout.
-      processTerm: (/** @type {string} */ term) => term.replace(/([a-z0-9])_(?=[a-z])/g, "$1"),
-      /** @param {{ url: string, meta: { title: string }, anchors: { id: string }[] }} hit */
-      processResult: (hit) => {
-        // A nested type or a property is a part of a long page.
-        const wanted = query.trim().toLowerCase().replaceAll("_", "").replace(/^aws-native:/, "");
-        const isWanted = (/** @type {string} */ name) => [name, name.split(/[:.]/).at(-1)].includes(wanted);
-        const anchor = hit.anchors.find(({ id }) => /[:.]/.test(id) && isWanted(id.toLowerCase()));
-        if (!anchor || isWanted(hit.meta.title.toLowerCase())) return hit;
-        return { ...hit, url: `${hit.url}#${anchor.id}`, meta: { title: `${hit.meta.title} › ${anchor.id}` } };
-      },
+      processTerm: (/** @type {string} */ term) =>
+        term.replace(/(:\w+)\.[\w.]*\s*$/, "$1").replace(/([a-z0-9])_(?=[a-z])/g, "$1"),
+      processResult: (/** @type {import("./nearest.js").Hit} */ hit) => narrow(hit, query),
     });
 
     // The address has the query, so that going back shows its results again.
@@ -62,7 +57,7 @@
     box.textContent = "To search, serve these pages: python3 -m http.server --bind 127.0.0.1 --directory reference";
   } else if ("PagefindUI" in globalThis) {
     watchRequests();
-    start();
+    import("./nearest.js").then(start, fail);
   } else {
     fail();
   }

@@ -84,6 +84,9 @@ pub(super) fn run(catalog: Catalog, arguments: &Arguments, out: &mut impl Write)
         if spec["isOverlay"] != true {
             let mut page = source.page(token, &spec);
             source.add_nested_types(&mut page, usize::MAX)?;
+            if let Some(resource) = (catalog.resource)(token) {
+                recipe::add(&mut page, resource);
+            }
             writeln!(out, "{}", serde_json::to_string(&page)?)?;
         }
     }
