@@ -43,6 +43,8 @@ const MISCOPIED: &[(&str, &str, &str)] = &[
 /// Product names that AWS's tools have dropped or left as XML entity names, grouped by a part that is quick to rule out.
 const PHRASES: &[(&str, &[(&str, &str)])] = &[
     (") in the **", &[(") in the **.", ")."), (") in the ** .", ").")]),
+    ("* ** ", &[("* ** condition", "* condition")]),
+    ("the ( ", &[("the ( SSM )", "the SSM")]),
     (
         "long",
         &[
@@ -73,22 +75,6 @@ const ENTITIES: &[(&str, &str, &str)] = &[
     ("AWS::RefactorSpaces", "ABP", "API Gateway"),
 ];
 
-/// The product that the documentation package drops after these words. In a schema, two spaces may be a typo.
-const GAPS: &[(&str, &str)] =
-    &[("AWS  ", "AWS KMS "), ("Amazon  ", "Amazon SNS "), ("End User Messaging  ", "End User Messaging SMS ")];
-
-pub(super) fn fill_gaps(text: &str) -> Cow<'_, str> {
-    replace_all(text, GAPS)
-}
-
-/// Whether the first paragraph lacks a word, as in "the  instance".
-pub(super) fn has_gap(text: &str) -> bool {
-    let paragraph = text.split("\n\n").next().unwrap_or_default();
-    paragraph.match_indices("  ").filter_map(|(at, _)| paragraph.split_at_checked(at)).any(|(before, after)| {
-        before.ends_with(char::is_alphabetic) && after.chars().nth(2).is_some_and(char::is_alphabetic)
-    })
-}
-
 pub(super) fn entities<'t>(service: &str, text: &'t str) -> Cow<'t, str> {
     let Some((_, entity, product)) = ENTITIES.iter().find(|row| row.0 == service && text.contains(row.1)) else {
         return text.into();
@@ -106,7 +92,10 @@ pub(super) fn phrases(text: &str) -> Cow<'_, str> {
     replace_all(text, PHRASES.iter().filter(|(part, _)| text.contains(part)).flat_map(|(_, rows)| *rows))
 }
 
-fn replace_all<'t, 'r>(text: &'t str, rows: impl IntoIterator<Item = &'r (&'r str, &'r str)>) -> Cow<'t, str> {
+pub(super) fn replace_all<'t, 'r>(
+    text: &'t str,
+    rows: impl IntoIterator<Item = &'r (&'r str, &'r str)>,
+) -> Cow<'t, str> {
     rows.into_iter().fold(Cow::Borrowed(text), |text, (wrong, right)| match text.contains(wrong) {
         true => text.replace(wrong, right).into(),
         false => text,

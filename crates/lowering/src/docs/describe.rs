@@ -16,7 +16,7 @@ use heck::ToSnakeCase;
 
 use super::copies::{is_informative, without_copies};
 use super::source::{Docs, TypeDocs};
-use super::{corrections, markdown};
+use super::{corrections, gaps, markdown};
 
 /// Fallbacks for common properties. Columns: definition (empty = the resource, `*` = any), property, description.
 const COMMON: &[(&str, &str, &str)] = &[
@@ -155,19 +155,19 @@ impl ServiceDocs<'_> {
     /// Returns the first non-empty description, cleaned. One that lacks a word yields to an informative one.
     fn best(&self, source: Option<&str>, own: Option<String>) -> Option<String> {
         let source = source.map(|text| self.clean_documentation(text)).filter(|text| !text.is_empty());
-        if source.as_deref().is_some_and(|text| !corrections::has_gap(text)) {
+        if source.as_deref().is_some_and(|text| !gaps::has_gap(text)) {
             return source;
         }
         let own = own.map(|own| self.clean(&own)).filter(|text| !text.is_empty());
-        own.filter(|text| source.is_none() || (is_informative(text) && !corrections::has_gap(text))).or(source)
+        own.filter(|text| source.is_none() || (is_informative(text) && !gaps::has_gap(text))).or(source)
     }
 
     fn clean(&self, text: &str) -> String {
-        markdown::clean(&corrections::entities(&self.service, &corrections::phrases(text)))
+        gaps::close(markdown::clean(&corrections::entities(&self.service, &corrections::phrases(text))))
     }
 
     fn clean_documentation(&self, text: &str) -> String {
-        self.clean(&corrections::fill_gaps(text))
+        self.clean(&gaps::fill(&self.service, text))
     }
 
     fn text(&self, definition: &str, member: &str) -> Option<String> {

@@ -1,6 +1,6 @@
 //! Builds a resource's getter function.
 
-use crate::docs::describe::first_sentence;
+use crate::docs::lookup;
 use crate::lower::create_only::unmark_inline;
 use crate::lower::model::{Listed, Registered, TopLevel, find};
 use crate::package::{FunctionObject, FunctionSpec, PropertySpec, ResourceSpec, Token, deprecation};
@@ -44,6 +44,7 @@ pub(crate) fn assemble(
         return Err(NoGetter::ByDecision(reason));
     }
 
+    let resource_name = schema.type_name.resource();
     let mut inputs = FunctionObject::default();
     for path in &schema.primary_identifier {
         let property = find(properties, path.stripped());
@@ -51,8 +52,7 @@ pub(crate) fn assemble(
         unmark_inline(&property.spec.ty, types);
         let name = to_sdk(property.cfn_name);
         inputs.required.push(name.clone());
-        // Further sentences are about generated names and replacements, but an argument only selects.
-        let description = property.spec.description.as_deref().map(|text| first_sentence(text).as_ref().into());
+        let description = property.spec.description.as_deref().map(|text| lookup::argument(text, resource_name).into());
         inputs.properties.insert(name, PropertySpec { description, ..property.spec.clone() });
     }
 
@@ -64,7 +64,11 @@ pub(crate) fn assemble(
             continue;
         }
         unmark_inline(&property.spec.ty, types);
-        outputs.properties.insert(to_sdk(property.cfn_name), property.spec.clone());
+        let mut spec = property.spec.clone();
+        if let Some(text) = spec.description.as_deref().and_then(|text| lookup::output(text, resource_name)) {
+            spec.description = Some(text.into());
+        }
+        outputs.properties.insert(to_sdk(property.cfn_name), spec);
     }
     if outputs.properties.is_empty() {
         return Err(NoGetter::NothingToReturn);

@@ -36,6 +36,21 @@ pub(crate) fn clean(text: &str) -> String {
     separate_escapes(text)
 }
 
+/// Applies `edit` to each run of text outside code spans and fenced code.
+pub(super) fn map_prose(text: &str, edit: impl Fn(&str) -> String) -> String {
+    let mut out = String::with_capacity(text.len());
+    for (index, block) in text.split_inclusive("```").enumerate() {
+        if index % 2 == 1 {
+            out += block;
+            continue;
+        }
+        for span in inline::code_spans(block) {
+            out += &if span.is_code { Cow::Borrowed(span.text) } else { edit(span.text).into() };
+        }
+    }
+    out
+}
+
 /// Puts an invisible word joiner into the sequences that an SDK's toolchain would interpret inside a comment.
 ///
 /// javac decodes `\u` there, and rejects it without four hex digits. Harmless escapes stay, so that patterns can be
