@@ -1,5 +1,7 @@
 //! Errors and warnings with source locations.
 //!
+//! Whatever the host would ignore is an error if that changes the deployment, even where the reference host accepts it.
+//!
 //! Messages must not show the content of a secret, so most name only the kind of a run-time value.
 
 use std::cell::RefCell;
@@ -13,6 +15,9 @@ const MAX_REPORTED: usize = 50;
 
 /// The maximum number of alternatives that a hint lists.
 const MAX_LISTED: usize = 8;
+
+/// The start of a hint that names a similar candidate.
+const SUGGESTION: &str = "did you mean ";
 
 pub(crate) type Result<T, E = Diagnostic> = std::result::Result<T, E>;
 
@@ -85,7 +90,7 @@ impl Diagnostic {
     pub fn suggest<'a>(self, name: &str, candidates: impl IntoIterator<Item = &'a str>) -> Self {
         let candidates: Vec<_> = candidates.into_iter().collect();
         if let Some(closest) = package_schema::closest(name, candidates.iter().copied()) {
-            return self.help(format!("did you mean `{closest}`?"));
+            return self.help(format!("{SUGGESTION}`{closest}`?"));
         }
         if self.help.is_some() || candidates.is_empty() {
             return self;
@@ -93,6 +98,17 @@ impl Diagnostic {
         let (listed, rest) = candidates.split_at(candidates.len().min(MAX_LISTED));
         let more = if rest.is_empty() { String::new() } else { format!(" and {} more", rest.len()) };
         self.help(format!("expected one of `{}`{more}", listed.join("`, `")))
+    }
+
+    /// Whether [`Self::suggest`] has found a close candidate, so that the name is probably misspelled.
+    pub fn has_suggestion(&self) -> bool {
+        self.help.as_ref().is_some_and(|help| help.starts_with(SUGGESTION))
+    }
+
+    /// Makes this an error if it has a suggestion, and otherwise gives it the severity `otherwise`.
+    pub fn error_if_misspelled(self, otherwise: Severity) -> Self {
+        let severity = if self.has_suggestion() { Severity::Error } else { otherwise };
+        self.with_severity(severity)
     }
 }
 

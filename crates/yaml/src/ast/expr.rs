@@ -62,6 +62,8 @@ pub(crate) struct Object {
 
 pub(crate) struct Field {
     pub key_span: Span,
+    /// The field takes the place of one that `<<` would merge in.
+    pub overrides_merged: bool,
     pub value: Expr,
 }
 

@@ -1,10 +1,12 @@
 //! Checks that a value fits an expected type.
 
+use std::collections::BTreeSet;
+
 use value::Value;
 
 use super::{Checker, Inferred};
 use crate::ast::{Expr, ExprKind, Object, Operator};
-use crate::diagnostic::{Diagnostic, Severity, Span, error, warning};
+use crate::diagnostic::{Diagnostic, Severity, Span, error};
 use crate::packages::IF_NEWER;
 use crate::packages::types::{EnumType, ObjectType, Ty};
 
@@ -15,6 +17,8 @@ const MAX_DEPTH: usize = 64;
 pub(super) struct Assignment<'c, 'a> {
     checker: &'c Checker<'a>,
     problems: Vec<Diagnostic>,
+    /// The keys that resemble a property.
+    misspelled: BTreeSet<Span>,
     steps: usize,
 }
 
@@ -43,8 +47,9 @@ impl Site {
 }
 
 impl<'c, 'a> Assignment<'c, 'a> {
-    pub fn check(checker: &'c Checker<'a>, expr: &Expr, expected: &Ty) -> Vec<Diagnostic> {
-        let mut assignment = Self { checker, problems: Vec::new(), steps: 0 };
+    /// A misspelled property is an error whatever `on_mismatch` is, because a provider would ignore it.
+    pub fn check(checker: &'c Checker<'a>, expr: &Expr, expected: &Ty, on_mismatch: Severity) -> Vec<Diagnostic> {
+        let mut assignment = Self { checker, problems: Vec::new(), misspelled: BTreeSet::new(), steps: 0 };
         // Only the inputs of resources, functions and methods have an object type.
         let is_sent = matches!(expected, Ty::Object(_));
         assignment.expr(
@@ -52,7 +57,12 @@ impl<'c, 'a> Assignment<'c, 'a> {
             expected,
             Site { span: expr.span, depth: 0, indirect: false, is_sent, is_converted: false },
         );
-        assignment.problems
+        let Self { mut problems, misspelled, .. } = assignment;
+        if on_mismatch == Severity::Warning {
+            let mismatches = problems.iter_mut().filter(|it| it.span.is_none_or(|span| !misspelled.contains(&span)));
+            mismatches.for_each(|mismatch| mismatch.severity = Severity::Warning);
+        }
+        problems
     }
 
     fn expr(&mut self, expr: &Expr, expected: &Ty, parent: Site) {
@@ -149,20 +159,31 @@ impl<'c, 'a> Assignment<'c, 'a> {
             (Some(ExprKind::Literal(Value::Number(number))), Ty::String)
                 if number.fract() != 0.0 || is_sent_as_written =>
             {
-                self.unquoted(&format!("number {number}"), site);
+                let severity = if self.loses_digits(found, *number) { Severity::Error } else { Severity::Warning };
+                self.unquoted(&format!("number {number}"), severity, site);
             }
             (Some(ExprKind::Literal(Value::Bool(boolean))), Ty::String) if is_sent_as_written => {
-                self.unquoted(&format!("boolean {boolean}"), site);
+                self.unquoted(&format!("boolean {boolean}"), Severity::Warning, site);
             }
             _ => return self.types(&found.widen(), expected, site),
         }
         true
     }
 
-    /// Only a warning, because some providers convert such a value.
-    fn unquoted(&mut self, literal: &str, site: Site) {
-        let mismatch = warning(site.span, format!("expected string, but this is the {literal}"));
-        self.problems.push(mismatch.help("put it in quotes"));
+    /// Some providers convert such a value, so it need not be an error.
+    fn unquoted(&mut self, literal: &str, severity: Severity, site: Site) {
+        let mismatch = error(site.span, format!("expected string, but this is the {literal}"));
+        self.problems.push(mismatch.with_severity(severity).help("put it in quotes"));
+    }
+
+    /// Whether a literal has digits that its number lacks, as the version `1.10` does.
+    fn loses_digits(&self, literal: &Inferred<'a>, number: f64) -> bool {
+        let Inferred::Written(Expr { span, .. }) = literal else { return false };
+        let source = self.checker.diagnostics.source(*span);
+        let written = source.text.get(span.start..span.end).unwrap_or_default();
+        written.starts_with(|first: char| first.is_ascii_digit())
+            && written.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.')
+            && written != number.to_string()
     }
 
     fn types(&mut self, found: &Ty, expected: &Ty, site: Site) -> bool {
@@ -222,7 +243,10 @@ impl<'c, 'a> Assignment<'c, 'a> {
                 self.expr(&field.value, &ty, site);
                 continue;
             }
-            misspelled.extend(package_schema::closest(key, expected.schema.names()));
+            if let Some(name) = package_schema::closest(key, expected.schema.names()) {
+                misspelled.push(name);
+                self.misspelled.insert(field.key_span);
+            }
             let mut unknown = error(field.key_span, format!("`{}` has no property `{key}`", expected.token));
             // A close name replaces this hint.
             if expected.token.starts_with("aws-native:") && expected.package.resource_token(&expected.token).is_some() {

@@ -117,7 +117,7 @@ impl<'a> Checker<'a> {
     }
 
     /// The reference host checks no access inside a string and no step below a map, so problems there are warnings,
-    /// unless the access starts at a loop variable.
+    /// unless the access starts at a loop variable or a name is misspelled.
     fn access(&self, access: &Access, in_template: bool) -> Inferred<'a> {
         let name = access.root.text.as_str();
         let mut value = match self.graph.lookup(name) {
@@ -140,6 +140,7 @@ impl<'a> Checker<'a> {
     }
 
     pub(super) fn report_access(&self, problem: Diagnostic, is_lenient: bool) {
+        let is_lenient = is_lenient && (self.settings.lenient_types || !problem.has_suggestion());
         let severity = if is_lenient || self.in_attempt { Severity::Warning } else { Severity::Error };
         self.diagnostics.report(problem.with_severity(severity));
     }

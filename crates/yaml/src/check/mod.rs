@@ -1,7 +1,7 @@
 //! Type checking against package schemas.
 //!
 //! A program that the reference host runs must keep running, so in such a program, checks that it lacks only produce
-//! warnings.
+//! warnings. The exceptions are misspelled names, and values of which a part would be lost.
 
 mod assign;
 mod infer;
@@ -130,8 +130,10 @@ impl<'a> Checker<'a> {
         if let Some(id) = &resource.get_id {
             self.expect(id, &Ty::String, Severity::Error);
         }
-        if let Some(properties) = &resource.properties {
-            self.warn_about_dropped_nulls(properties, Ty::Object(Rc::clone(&ty.inputs)));
+        // A local component receives its nulls, and `get` writes nothing.
+        let is_sent = resource.target.component.is_none() && resource.get_id.is_none();
+        if let Some(properties) = resource.properties.as_ref().filter(|_| is_sent) {
+            self.report_dropped_nulls(properties, Ty::Object(Rc::clone(&ty.inputs)));
         }
         match (&resource.properties, &resource.get_id) {
             (Some(state), Some(_)) => self.expect(state, &all_optional(&ty.outputs), Severity::Error),
@@ -169,9 +171,9 @@ impl<'a> Checker<'a> {
         }
     }
 
-    fn expect(&self, expr: &'a Expr, expected: &Ty, max_severity: Severity) {
-        let downgrade = max_severity == Severity::Warning || self.settings.lenient_types || self.in_attempt;
-        for problem in Assignment::check(self, expr, expected) {
+    fn expect(&self, expr: &'a Expr, expected: &Ty, on_mismatch: Severity) {
+        let downgrade = self.settings.lenient_types || self.in_attempt;
+        for problem in Assignment::check(self, expr, expected, on_mismatch) {
             self.diagnostics.report(if downgrade { problem.with_severity(Severity::Warning) } else { problem });
         }
     }

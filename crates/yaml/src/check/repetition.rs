@@ -64,10 +64,10 @@ impl<'a> Checker<'a> {
             _ => (std::slice::from_ref(expr), signatures::option(option)),
         };
         for part in parts {
-            if !Assignment::check(self, part, &nested).is_empty() {
+            if !Assignment::check(self, part, &nested, Severity::Error).is_empty() {
                 // The message for the simple form is the readable one.
                 self.expect(part, &flat, Severity::Error);
-            } else if !Assignment::check(self, part, &flat).is_empty() {
+            } else if !Assignment::check(self, part, &flat, Severity::Error).is_empty() {
                 self.diagnostics.extension(part.span, "a group of resources in this option");
             }
         }

@@ -23,7 +23,7 @@ impl Evaluator<'_> {
                 }
                 // A missing property is null, except inside `try` and `can`, which test for it.
                 Ok(None) if !self.is_attempt() && !matches!(receiver.kind(), Kind::List(_)) => {
-                    self.note_missing(access, position, receiver, marks.secret);
+                    self.note_missing(access, position, receiver, &marks)?;
                     Shared::missing()
                 }
                 failed => {

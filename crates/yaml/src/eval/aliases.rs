@@ -28,8 +28,12 @@ impl Evaluator<'_> {
             let token = self.former_token(&alias.token, ty);
             if !self.registry.is_extended {
                 if let Some((token, expr)) = token.zip(target.options.get(&OptionName::Aliases)) {
-                    let literal = warning(expr.span, format!("an alias needs the whole type, not `{}`", alias.token));
+                    let literal = warning(
+                        expr.span,
+                        format!("the reference host needs the whole type in an alias, not `{}`", alias.token),
+                    );
                     self.ctx.diagnostics.report(literal.help(format!("write `{token}`")));
+                    resolved.push(Alias { token, ..alias.clone() });
                 }
                 continue;
             }

@@ -5,14 +5,14 @@ use std::rc::Rc;
 
 use value::{Map, Reference, Urn, Value};
 
-use super::effects::{Options, Pending, ResourceRequest};
+use super::effects::{Options, Outcome, Pending, ResourceRequest};
 use super::operand::{Operand, describe};
 use super::options::provider_entry;
 use super::state::ResourceState;
 use super::{Context, Evaluator, Root};
 use crate::ast::{Body, Config, DeclarationKind, Resource};
 use crate::config::{Inputs, has_type};
-use crate::diagnostic::{Result, Span, error, warning};
+use crate::diagnostic::{Result, Severity, Span, error, warning};
 use crate::graph::Graph;
 use crate::marks::Marks;
 use crate::packages::types::ResourceType;
@@ -57,7 +57,10 @@ impl Evaluator<'_> {
     }
 
     /// Compares computed inputs with their declarations, which the checker cannot.
-    pub(super) fn check_inputs(&self, body: &Body, inputs: &Map, resource: &Resource, span: Span) {
+    ///
+    /// A computed object may have fields for other purposes, so only one that resembles an omitted input is an error.
+    pub(super) fn check_inputs(&self, body: &Body, inputs: &Map, resource: &Resource, span: Span) -> Outcome<()> {
+        let omitted = || inputs_of(body).map(|(declared, _)| declared).filter(|it| !inputs.contains_key(*it));
         for (name, value) in inputs {
             let mut marks = Marks::default();
             let value = marks.flatten(value);
@@ -67,9 +70,11 @@ impl Evaluator<'_> {
                 matches!(part, Value::Unknown(_) | Value::Reference(_) | Value::Asset(_) | Value::Archive(_))
             };
             let problem = match inputs_of(body).find(|(declared, _)| declared == name) {
-                None if marks.secret => warning(span, "the component has no input with one of these secret names"),
-                None => warning(span, format!("the component has no input `{name}`"))
-                    .suggest(name, inputs_of(body).map(|(declared, _)| declared)),
+                None => {
+                    let name_text = if marks.secret { "with one of these secret names" } else { &format!("`{name}`") };
+                    let unknown = error(span, format!("the component has no input {name_text}"));
+                    unknown.suggest(name, omitted()).error_if_misspelled(Severity::Warning)
+                }
                 Some((_, config)) if value.is_null() && config.default.is_none() => {
                     warning(span, format!("the required input `{name}` is null"))
                         .help("check the names in this value; to make the input optional, give it `default: null`")
@@ -80,8 +85,9 @@ impl Evaluator<'_> {
                 }
                 Some(_) => continue,
             };
-            self.ctx.diagnostics.report(problem);
+            self.raise(problem)?;
         }
+        Ok(())
     }
 
     /// Passes the default providers of this body on to a component, unless it has its own for the package.

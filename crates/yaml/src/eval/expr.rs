@@ -11,7 +11,7 @@ use super::shared::{Kind, Shared};
 use super::size::Size;
 use super::{Evaluator, budget, format};
 use crate::ast::{Access, Expr, ExprKind, Object, Part};
-use crate::diagnostic::{Result, Span, error, warning};
+use crate::diagnostic::{Result, Severity, Span, error};
 use crate::marks::Marks;
 use crate::packages::types::Ty;
 
@@ -103,16 +103,17 @@ impl Evaluator<'_> {
         }
 
         let text = format::text(Operand::new(&value, span), self.ctx.deployment.settings)?;
-        self.warn_if_respelled(&shared, &text, span);
+        self.check_spelling(&shared, &text, span)?;
 
-        let help = match value {
-            Value::Null => "it is written as `<nil>`; check that the value is set",
-            Value::Array(_) | Value::Object(_) => "use `fn::toJSON` or `fn::join` to choose a format",
+        let (severity, help) = match value {
+            Value::Null => (self.wrong_text_severity(), "its text is `<nil>`; check that the value is set"),
+            Value::Array(_) | Value::Object(_) => {
+                (Severity::Warning, "use `fn::toJSON` or `fn::join` to choose a format")
+            }
             _ => return Ok(text),
         };
-        self.ctx
-            .diagnostics
-            .report(warning(span, format!("{} is inserted into a string", describe(&value))).help(help));
+        let inserted = error(span, format!("{} is inserted into a string", describe(&value)));
+        self.raise(inserted.with_severity(severity).help(help))?;
         Ok(text)
     }
 }

@@ -4,6 +4,7 @@
 //! but their resources only order it. Each item keeps its own marks.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use value::Value;
 
@@ -35,7 +36,7 @@ impl<'a> Evaluator<'a> {
     pub(super) async fn comprehension(&self, comprehension: &Comprehension) -> Outcome<Shared> {
         let Comprehension { header, key, value } = comprehension;
         let mut counted = self.clone();
-        counted.scope.iterations.get_or_insert_default();
+        let loops = Rc::clone(counted.scope.loops.get_or_insert_default());
 
         let mut marks = Marks { typed: true, ..Marks::default() };
         let mut size = Size::default();
@@ -60,6 +61,10 @@ impl<'a> Evaluator<'a> {
             }
             let field = size.admit(scope.share(value).await?, value.span)?;
             fields.insert(unreserved(name, key.span)?, field.with_key(key_dependencies));
+        }
+
+        if self.scope.loops.is_none() {
+            loops.misses.take().into_iter().try_for_each(|span| self.reject_misspelled(span))?;
         }
 
         // A key that is still unknown cannot replace a known one, because a duplicate is an error.
@@ -148,7 +153,7 @@ impl<'a> Evaluator<'a> {
     }
 
     fn count_iterations(&self, count: usize, span: Span) -> Outcome<()> {
-        let Some(total) = &self.scope.iterations else { return Ok(()) };
+        let Some(total) = self.scope.loops.as_ref().map(|loops| &loops.iterations) else { return Ok(()) };
         total.set(total.get() + count);
         if total.get() > MAX_ITERATIONS {
             let exceeded = error(span, format!("the loops exceed {MAX_ITERATIONS} iterations in total"));

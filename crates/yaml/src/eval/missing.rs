@@ -1,78 +1,152 @@
-//! Warnings about fields, instances and outputs that do not exist.
+//! Fields, instances and outputs that do not exist.
 //!
-//! Such a value is null, which is how a program reads an optional field, so these cannot be errors. But a misspelled
-//! field in the filter of a loop makes it false for every item, and that deletes every instance.
+//! Such a value is null, which is how a program reads an optional field. But a misspelled field in the filter of a loop
+//! makes it false for every item, and that deletes every instance. So a name that looks like a misspelling is an error.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use value::Value;
 
+use super::effects::{Failure, Outcome};
 use super::shared::{Kind, Shared};
 use super::state::ResourceState;
 use super::{Evaluator, access};
 use crate::ast::{Access, Accessor, Step};
-use crate::diagnostic::{Diagnostic, Diagnostics, Span, warning};
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Span, error, warning};
 use crate::graph::Binding;
+use crate::marks::Marks;
 
-const OPTIONAL: &str = "correct the name; if it is optional, read it with `fn::pulumi:lookup` or `fn::pulumi:try`";
+const OPTIONAL: &str = "if it is optional, read it with `fn::pulumi:lookup` or `fn::pulumi:try`";
 
-/// The findings by place. They are reported last, because an inner loop runs many times and one item with the field suffices.
+/// Any shorter name, such as the zone `a`, is one edit away from its siblings.
+const MIN_MISSPELLED_CHARACTERS: usize = 3;
+
+/// The findings by place. An inner loop runs many times and one item with the field suffices, so an error waits for the
+/// end of the outermost comprehension, and a warning for the end of the run.
 #[derive(Default)]
 pub(super) struct MissingKeys(RefCell<BTreeMap<Span, Option<Absence>>>);
 
 struct Absence {
     /// The last collection whose items all lack the field.
     searched: Shared,
-    warning: Diagnostic,
+    problem: Diagnostic,
 }
 
 impl MissingKeys {
     pub fn report(&self, diagnostics: &Diagnostics) {
-        self.0.take().into_values().flatten().for_each(|absence| diagnostics.report_always(absence.warning));
+        self.0.take().into_values().flatten().for_each(|absence| diagnostics.report_always(absence.problem));
     }
 }
 
-impl Evaluator<'_> {
+impl<'a> Evaluator<'a> {
     pub(super) fn note_found(&self, access: &Access, step: &Step) {
         if access.is_local {
             self.registry.missing_keys.0.borrow_mut().insert(step.span, None);
         }
     }
 
-    /// Handles a key that `receiver` lacks. Its other keys are suggested unless they are secret.
-    pub(super) fn note_missing(&self, access: &Access, position: usize, receiver: &Shared, is_secret: bool) {
+    /// Handles a key that `receiver` lacks. `marks` are those of the path to `receiver`.
+    pub(super) fn note_missing(
+        &self,
+        access: &Access,
+        position: usize,
+        receiver: &Shared,
+        marks: &Marks,
+    ) -> Outcome<()> {
         let step = &access.steps[position];
-        let (Kind::Object(fields), Accessor::Key(key)) = (receiver.kind(), &step.accessor) else { return };
-
-        let similar = || package_schema::closest(key, fields.keys().map(String::as_str));
-        let describe = |message: String| {
-            let help = similar().filter(|_| !is_secret).map(|similar| format!("did you mean `{similar}`?"));
-            warning(step.span, message).help(help.unwrap_or_else(|| OPTIONAL.to_owned()))
-        };
-        let is_resource = |field: &Shared| matches!(field.unmarked().leaf(), Some(Value::Reference(_)));
-        let has_instances =
-            (position == 0 && self.is_repeated(access)) || fields.values().next().is_some_and(is_resource);
+        let (Kind::Object(fields), Accessor::Key(key)) = (receiver.kind(), &step.accessor) else { return Ok(()) };
 
         if let Some(collection) = self.collection_of(&access.root.text).filter(|_| access.is_local) {
             let mut known = self.registry.missing_keys.0.borrow_mut();
             if known.get(&step.span).is_none_or(|it| it.as_ref().is_some_and(|it| !it.searched.is_same(collection))) {
-                let absence = (!any_item_has(collection, &access.steps[..=position])).then(|| Absence {
-                    searched: collection.clone(),
-                    warning: describe(format!("no item of the loop has the field `{key}`, so this is null")),
+                let mut marks = marks.clone();
+                let keys = keys_of_items(collection, &access.steps[..position], &mut marks);
+                let absence = keys.filter(|keys| !keys.contains(key)).map(|keys| {
+                    let absent = error(step.span, format!("no item of the loop has the field `{key}`"));
+                    Absence { searched: collection.clone(), problem: self.assess(absent, key, keys.iter(), &marks) }
                 });
                 known.insert(step.span, absence);
             }
         } else if self.registry.is_extended {
+            let is_resource = |field: &Shared| matches!(field.unmarked().leaf(), Some(Value::Reference(_)));
+            let has_instances =
+                (position == 0 && self.is_repeated(access)) || fields.values().next().is_some_and(is_resource);
             // Any other object may simply lack an optional field, so only a likely misspelling is reported.
             self.registry.missing_keys.0.borrow_mut().entry(step.span).or_insert_with(|| {
                 let message = match has_instances {
-                    true => format!("no instance has the key `{key}`, so this is null"),
-                    false => similar().map(|_| format!("the object has no field `{key}`, so this is null"))?,
+                    true => format!("no instance has the key `{key}`"),
+                    false => package_schema::closest(key, fields.keys().map(String::as_str))
+                        .map(|_| format!("the object has no field `{key}`"))?,
                 };
-                Some(Absence { searched: receiver.clone(), warning: describe(message) })
+                let problem = self.assess(error(step.span, message), key, fields.keys(), marks);
+                Some(Absence { searched: receiver.clone(), problem })
             });
         }
+
+        let Some(loops) = &self.scope.loops else { return self.reject_misspelled(step.span) };
+        loops.misses.borrow_mut().insert(step.span);
+        Ok(())
+    }
+
+    /// Fails if the access at `span` has only ever missed its key, and that looks misspelled.
+    pub(super) fn reject_misspelled(&self, span: Span) -> Outcome<()> {
+        match self.registry.missing_keys.0.borrow().get(&span) {
+            Some(Some(Absence { problem, .. })) if problem.severity == Severity::Error => {
+                Err(Failure::Fatal(problem.clone()))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Gives the error about an absent `key` its hint, and makes it a warning unless `key` looks misspelled.
+    fn assess<'k>(
+        &self,
+        absent: Diagnostic,
+        key: &str,
+        existing: impl Iterator<Item = &'k String>,
+        marks: &Marks,
+    ) -> Diagnostic {
+        let similar = package_schema::closest(key, existing.map(String::as_str));
+        let absent = absent.help(match similar.filter(|_| !marks.secret) {
+            Some(similar) => format!("did you mean `{similar}`? Or, {OPTIONAL}"),
+            None => format!("correct the name; {OPTIONAL}"),
+        });
+        if similar.is_some_and(|similar| self.is_misspelling(key, similar, marks)) {
+            return absent;
+        }
+        Diagnostic {
+            message: format!("{}, so this is null", absent.message),
+            ..absent.with_severity(Severity::Warning)
+        }
+    }
+
+    /// Optional fields have similar siblings too: `ipv6` has `ipv4`, and `maxSize` has `minSize`. A program reads each
+    /// field of its own data, so a sibling that is more than one edit away counts only if nothing reads it.
+    fn is_misspelling(&self, key: &str, similar: &str, marks: &Marks) -> bool {
+        let without_digits = |name: &str| name.replace(|character: char| character.is_ascii_digit(), "");
+        if key.chars().count() < MIN_MISSPELLED_CHARACTERS || without_digits(key) == without_digits(similar) {
+            return false;
+        }
+        let fold = |name: &str| name.to_lowercase().replace('_', "");
+        strsim::osa_distance(&fold(key), &fold(similar)) <= 1
+            || (marks.dependencies.is_empty() && !self.keys_read().contains(similar))
+    }
+
+    fn keys_read(&self) -> &HashSet<&'a str> {
+        self.keys_read.get_or_init(|| {
+            let mut keys = HashSet::new();
+            for declaration in &self.ctx.graph.body.declarations {
+                declaration.walk(&mut |expr| {
+                    for step in expr.accesses().into_iter().flat_map(|access| &access.steps) {
+                        if let Accessor::Key(key) = &step.accessor {
+                            keys.insert(key.as_str());
+                        }
+                    }
+                });
+            }
+            keys
+        })
     }
 
     pub(super) fn is_repeated(&self, access: &Access) -> bool {
@@ -99,23 +173,26 @@ impl Evaluator<'_> {
     }
 }
 
-fn any_item_has(collection: &Shared, steps: &[Step]) -> bool {
-    let has_path = |item: &Shared| {
-        let mut value = item.clone();
-        for step in steps {
-            let parent = value.unmarked().structured();
-            // What these contain is not at hand.
-            if matches!(parent.leaf(), Some(Value::Unknown(_) | Value::Reference(_))) {
-                return true;
-            }
-            let Some(child) = access::item(parent, &step.accessor) else { return false };
-            value = child;
-        }
-        true
+/// Returns the keys of the objects at the path `steps` in the items of `collection`, or `None` if some are not at hand.
+/// `marks` gets those of the paths.
+fn keys_of_items(collection: &Shared, steps: &[Step], marks: &mut Marks) -> Option<BTreeSet<String>> {
+    let items: Vec<_> = match collection.kind() {
+        Kind::List(items) => items.iter().collect(),
+        Kind::Object(fields) => fields.values().collect(),
+        Kind::Leaf(_) | Kind::Marked(..) => return None,
     };
-    match collection.kind() {
-        Kind::List(items) => items.iter().any(has_path),
-        Kind::Object(fields) => fields.values().any(has_path),
-        Kind::Leaf(_) | Kind::Marked(..) => true,
+    let mut keys = BTreeSet::new();
+    for item in items {
+        let (mut next, mut steps) = (Some(item.clone()), steps.iter());
+        while let Some(value) = next.take() {
+            let parent = value.peel(marks).structured();
+            match (parent.kind(), steps.next()) {
+                (Kind::Leaf(Value::Unknown(_) | Value::Reference(_)), _) => return None,
+                (_, Some(step)) => next = access::item(parent, &step.accessor),
+                (Kind::Object(fields), None) => keys.extend(fields.keys().cloned()),
+                (_, None) => {}
+            }
+        }
     }
+    Some(keys)
 }

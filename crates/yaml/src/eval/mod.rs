@@ -52,7 +52,7 @@ use state::ResourceState;
 use value::{Map, Urn, Value};
 
 use crate::ast::{Component, Config, ConfigType, Declaration, DeclarationKind, Expr, Name};
-use crate::diagnostic::{Diagnostics, error};
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, error};
 use crate::graph::Graph;
 use crate::marks::Marks;
 use crate::packages::Packages;
@@ -142,6 +142,8 @@ struct Run<'a> {
     inputs: HashMap<&'a str, Shared>,
     /// The outputs that have been read, by URN and name, so that all uses share them.
     outputs: RefCell<HashMap<(String, String), Shared>>,
+    /// The keys that the body's references name, once they are needed.
+    keys_read: OnceCell<HashSet<&'a str>>,
     /// Whether this body has declared or fetched a resource that is yet to be created.
     has_pending: Cell<bool>,
 }
@@ -179,9 +181,19 @@ impl<'a> Evaluator<'a> {
             values: vec![OnceCell::new(); declarations.len()],
             inputs: readings::share_inputs(ctx.graph.inputs),
             outputs: RefCell::default(),
+            keys_read: OnceCell::new(),
             has_pending: Cell::new(false),
         };
         Self { run: Rc::new(run), scope: Scope::default() }
+    }
+
+    /// Reports a warning. An error fails the declaration, and `try` does not catch it.
+    fn raise(&self, problem: Diagnostic) -> Outcome<()> {
+        if problem.severity == Severity::Error {
+            return Err(Failure::Fatal(problem));
+        }
+        self.ctx.diagnostics.report(problem);
+        Ok(())
     }
 
     async fn run_body(&self) -> Outcome<Map> {

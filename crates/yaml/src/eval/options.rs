@@ -86,7 +86,7 @@ impl Evaluator<'_> {
             }
             OptionName::AdditionalSecretOutputs => options.additional_secret_outputs = operand.strings()?,
             OptionName::Aliases => operand.items()?.try_for_each(|item| add_alias(options, item, marks.secret))?,
-            OptionName::CustomTimeouts => options.custom_timeouts = self.timeouts(operand)?,
+            OptionName::CustomTimeouts => options.custom_timeouts = timeouts(operand)?,
             OptionName::DeleteBeforeReplace => options.delete_before_replace = Some(operand.boolean()?),
             OptionName::DeletedWith => options.deleted_with = operand.urn()?.to_string(),
             OptionName::DependsOn => options.depends_on.extend(urns(operand)?),
@@ -107,24 +107,24 @@ impl Evaluator<'_> {
         }
         Ok(())
     }
+}
 
-    fn timeouts(&self, operand: Operand<'_>) -> Result<Timeouts> {
-        let mut timeouts = Timeouts::default();
-        for (key, field) in operand.fields()? {
-            let duration = field.string()?.to_owned();
-            match key.to_ascii_lowercase().as_str() {
-                "create" => timeouts.create = duration,
-                "read" => timeouts.read = duration,
-                "update" => timeouts.update = duration,
-                "delete" => timeouts.delete = duration,
-                _ => {
-                    let unknown = warning(operand.span, format!("unknown timeout `{key}` is ignored"));
-                    self.ctx.diagnostics.report(unknown.suggest(key, ["create", "read", "update", "delete"]));
-                }
+fn timeouts(operand: Operand<'_>) -> Result<Timeouts> {
+    let mut timeouts = Timeouts::default();
+    for (key, field) in operand.fields()? {
+        let duration = field.string()?.to_owned();
+        match key.to_ascii_lowercase().as_str() {
+            "create" => timeouts.create = duration,
+            "read" => timeouts.read = duration,
+            "update" => timeouts.update = duration,
+            "delete" => timeouts.delete = duration,
+            _ => {
+                let unknown = error(operand.span, format!("unknown timeout `{key}`"));
+                return Err(unknown.suggest(key, ["create", "read", "update", "delete"]));
             }
         }
-        Ok(timeouts)
     }
+    Ok(timeouts)
 }
 
 /// Accepts resources in lists and objects, as a repeated resource has them, and null for an absent one.

@@ -21,8 +21,8 @@ impl Evaluator<'_> {
     pub(super) async fn resource(&self, name: &Name, resource: &Resource, instance: Instance) -> Outcome<Value> {
         let target = &resource.target;
         let ty = self.ctx.packages.resource(target, &self.ctx.graph.body.pin(target))?;
-        let mut inputs = self.resource_inputs(resource, &ty).await?;
-        let mut options = self.options(target).await?;
+        let mut inputs = self.deploying().resource_inputs(resource, &ty).await?;
+        let mut options = self.deploying().options(target).await?;
 
         let id = match &resource.get_id {
             _ if ty.token() == STACK_REFERENCE => {
@@ -55,7 +55,7 @@ impl Evaluator<'_> {
         let state = match target.component {
             Some(index) => {
                 let body = &self.ctx.components[index].body;
-                self.check_inputs(body, &inputs, resource, name.span);
+                self.check_inputs(body, &inputs, resource, name.span)?;
                 self.construct(body, request, ty, inputs, name.span).await?
             }
             None => self.send(request, id, Some(ty), name.span).await?,

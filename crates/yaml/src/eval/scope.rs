@@ -3,18 +3,29 @@
 //! Each iteration has its own scope in a clone of the evaluator, so iterations can run concurrently.
 
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::Evaluator;
 use super::shared::Shared;
+use crate::diagnostic::{Severity, Span};
 
 #[derive(Clone, Default)]
 pub(super) struct Scope {
     locals: Option<Rc<Local>>,
     /// The values with marks or unknowns that the innermost `try` or `can` has evaluated so far.
     pub attempt: Option<Rc<RefCell<Vec<Shared>>>>,
-    /// The number of iterations of the outermost comprehension and of all those inside it.
-    pub iterations: Option<Rc<Cell<usize>>>,
+    pub loops: Option<Rc<Loops>>,
+    /// The expression is written in a resource. A variable may be unused, and an output is only shown.
+    is_deployed: bool,
+}
+
+/// The state of the outermost comprehension and of all those inside it.
+#[derive(Default)]
+pub(super) struct Loops {
+    pub iterations: Cell<usize>,
+    /// The accesses that have missed a key.
+    pub misses: RefCell<BTreeSet<Span>>,
 }
 
 struct Local {
@@ -31,6 +42,21 @@ impl Evaluator<'_> {
         let outer = self.scope.locals.clone();
         inner.scope.locals = Some(Rc::new(Local { name: name.to_owned(), value, collection, outer }));
         inner
+    }
+
+    pub(super) fn deploying(&self) -> Self {
+        let mut inner = self.clone();
+        inner.scope.is_deployed = true;
+        inner
+    }
+
+    /// Returns the severity of text that is known to be wrong, but is what the reference host would send.
+    pub(super) fn wrong_text_severity(&self) -> Severity {
+        if self.scope.is_deployed && !self.ctx.deployment.settings.legacy_values {
+            Severity::Error
+        } else {
+            Severity::Warning
+        }
     }
 
     pub(super) fn local(&self, name: &str) -> Option<Shared> {

@@ -9,6 +9,9 @@ use crate::ast::{Builtin, EXTENSION_PREFIX, Expr, ExprKind, Field, Invoke, Name,
 use crate::diagnostic::{Result, Severity, Span, error, warning};
 use crate::syntax::{Entry, Node, NodeKind};
 
+/// The most digits of an octal file mode, such as `04755`.
+const MAX_MODE_DIGITS: usize = 5;
+
 pub(super) fn null(span: Span) -> Expr {
     Expr { span, kind: ExprKind::Literal(Value::Null) }
 }
@@ -37,14 +40,19 @@ impl Parser<'_> {
     }
 
     fn field(&self, entry: &Entry) -> Field {
-        Field { key_span: entry.key_span, value: self.expr(&entry.value) }
+        Field { key_span: entry.key_span, overrides_merged: entry.overrides_merged, value: self.expr(&entry.value) }
     }
 
-    /// Warns about digits that do not survive as a number, such as an account ID with a leading zero.
+    /// Reports digits that do not survive as a number. A file mode may be meant so, but not a long ID with a leading zero.
     fn number(&self, number: f64, span: Span) -> ExprKind {
         let written = self.source.text.get(span.start..span.end).unwrap_or_default();
         if written.bytes().all(|byte| byte.is_ascii_digit()) && written != number.to_string() {
-            let changed = warning(span, format!("`{written}` is read as the number {number}"));
+            let is_id = written.starts_with('0') && written.len() > MAX_MODE_DIGITS;
+            let changed = error(span, format!("`{written}` is read as the number {number}")).with_severity(if is_id {
+                Severity::Error
+            } else {
+                Severity::Warning
+            });
             self.diagnostics.report(changed.help("put it in quotes to keep the digits"));
         }
         ExprKind::Literal(Value::Number(number))
@@ -58,7 +66,7 @@ impl Parser<'_> {
             }
             if entries.len() > 1 && entry.key.starts_with("fn::") {
                 let ignored =
-                    warning(entry.key_span, format!("`{}` is not called, because it has sibling keys", entry.key));
+                    error(entry.key_span, format!("`{}` is not called, because it has sibling keys", entry.key));
                 self.diagnostics
                     .report(ignored.help("a function must be the only key of its mapping; check the indentation"));
             }
@@ -96,7 +104,11 @@ impl Parser<'_> {
             return Some(self.short_invoke(name, entry));
         }
 
-        let unknown = warning(entry.key_span, format!("unknown function `{}` is treated as data", entry.key));
+        // CloudFormation's `Fn::Sub` is data in a `templateBody`.
+        let unknown = match entry.key.starts_with("fn::") {
+            true => error(entry.key_span, format!("unknown function `{}`", entry.key)),
+            false => warning(entry.key_span, format!("unknown function `{}` is treated as data", entry.key)),
+        };
         self.diagnostics.report(match extension_names().find(|known| known.eq_ignore_ascii_case(name)) {
             Some(extension) => unknown.help(format!("did you mean `{EXTENSION_PREFIX}{extension}`?")),
             None => unknown.suggest(name, Builtin::ALL.iter().map(|(name, _)| *name).chain(["invoke"])),
@@ -121,7 +133,7 @@ impl Parser<'_> {
     }
 
     fn invoke(&self, entry: &Entry) -> Result<ExprKind> {
-        let record = self.record(&entry.value, &["function", "arguments", "options", "return"]);
+        let record = self.record(&entry.value, &["function", "arguments", "options", "return"], Severity::Error);
         let missing =
             || error(entry.key_span, "`fn::invoke` has no `function`").help("add `function: PACKAGE:MODULE:NAME`");
         let token = self.literal_string(record.get("function").ok_or_else(missing)?)?;

@@ -36,6 +36,9 @@ const ROOT_FIELDS: &[&str] = &[
 ];
 const COMPONENT_FIELDS: &[&str] = &["name", "description", "pulumi", "inputs", "variables", "resources", "outputs"];
 
+/// Keys with this prefix are free to hold anchors.
+pub(crate) const FREE_KEY_PREFIX: &str = "x-";
+
 /// Parses one file. Fails only if it cannot be read as a YAML mapping; other errors go to `diagnostics`.
 pub(crate) fn parse(source: &Source, diagnostics: &Diagnostics) -> Result<Program> {
     let root = reader::read(source, diagnostics)?;
@@ -53,17 +56,19 @@ impl Parser<'_> {
     fn program(&self, entries: &[Entry]) -> Program {
         let root = self.match_fields(entries, ROOT_FIELDS, Severity::Error);
         // Other keys belong to the CLI or hold anchors. A misspelled section would silently delete its resources.
-        for entry in &root.unknown {
+        for entry in root.unknown.iter().filter(|entry| !entry.key.starts_with(FREE_KEY_PREFIX)) {
             if entry.key.to_ascii_lowercase().starts_with("fn::") {
-                let severity = if repetition::is_include(entry) { Severity::Error } else { Severity::Warning };
                 let ignored = error(entry.key_span, format!("`{}` has no effect at the top level", entry.key));
                 let help = "to include a file, write `fn::pulumi:include: PATH` under `resources`";
-                self.diagnostics.report(ignored.with_severity(severity).help(help));
+                self.diagnostics.report(ignored.help(help));
             } else if let Some(section) =
                 package_schema::closest(&entry.key, ["config", "variables", "resources", "outputs"])
             {
-                let ignored = warning(entry.key_span, format!("unknown section `{}` is ignored", entry.key));
-                self.diagnostics.report(ignored.help(format!("did you mean `{section}`?")));
+                let is_empty = entry.value.entries().is_ok_and(<[_]>::is_empty);
+                let unknown = error(entry.key_span, format!("unknown section `{}`", entry.key))
+                    .with_severity(if is_empty { Severity::Warning } else { Severity::Error });
+                let help = format!("did you mean `{section}`? A key for anchors can start with `{FREE_KEY_PREFIX}`");
+                self.diagnostics.report(unknown.help(help));
             }
         }
 
@@ -91,8 +96,9 @@ impl Parser<'_> {
     }
 
     fn component(&self, entry: &Entry) -> Component {
-        let record = self.match_fields(self.entries(&entry.value), COMPONENT_FIELDS, Severity::Error);
-        self.report_unknown(&record, COMPONENT_FIELDS, Severity::Warning);
+        let mut record = self.match_fields(self.entries(&entry.value), COMPONENT_FIELDS, Severity::Error);
+        record.unknown.retain(|entry| !entry.key.starts_with(FREE_KEY_PREFIX));
+        self.report_unknown(&record, COMPONENT_FIELDS, Severity::Error);
         if let Some(name) = record.get("name").filter(|name| name.string() != Ok(&entry.key)) {
             let ignored = warning(name.span, "`name` has no effect: a component is named by its key");
             self.diagnostics.report(ignored.help("remove it"));
@@ -110,7 +116,7 @@ impl Parser<'_> {
         for entry in config {
             declare(&mut body, entry, DeclarationKind::Config(self.config(&entry.value)));
         }
-        let settings = record.get("pulumi").map(|node| self.record(node, &["requiredVersion"]));
+        let settings = record.get("pulumi").map(|node| self.record(node, &["requiredVersion"], Severity::Warning));
         if let Some(entry) = settings.and_then(|settings| settings.entry("requiredVersion")) {
             declare(&mut body, entry, DeclarationKind::RequiredVersion(self.expr(&entry.value)));
         }

@@ -35,14 +35,15 @@ impl<'n> Record<'n> {
 }
 
 impl Parser<'_> {
-    /// Parses a record, warning about unknown and duplicate keys.
-    pub(super) fn record<'n>(&self, node: &'n Node, fields: &[&'static str]) -> Record<'n> {
+    /// Parses a record, and reports unknown and duplicate keys.
+    pub(super) fn record<'n>(&self, node: &'n Node, fields: &[&'static str], on_unknown: Severity) -> Record<'n> {
         let record = self.match_fields(self.entries(node), fields, Severity::Warning);
-        self.report_unknown(&record, fields, Severity::Warning);
+        self.report_unknown(&record, fields, on_unknown);
         record
     }
 
     /// Assigns entries to fields, and leaves it to the caller to report unknown keys.
+    /// A duplicate with another value is always an error.
     pub(super) fn match_fields<'n>(
         &self,
         entries: &'n [Entry],
@@ -60,15 +61,16 @@ impl Parser<'_> {
                 self.diagnostics.extension(entry.key_span, &format!("an empty `{field}`"));
             }
             if let Some(first) = record.fields.insert(field, entry) {
-                self.diagnostics.report(self.duplicate(first, entry).with_severity(on_duplicate));
+                self.diagnostics.report(self.duplicate(first, entry, on_duplicate));
             }
         }
         record
     }
 
+    /// A key that resembles a field is an error, whatever `severity` is.
     pub(super) fn report_unknown(&self, record: &Record<'_>, fields: &[&str], severity: Severity) {
         for entry in &record.unknown {
-            self.diagnostics.report(unknown_field(entry, fields).with_severity(severity));
+            self.diagnostics.report(unknown_field(entry, fields).error_if_misspelled(severity));
         }
     }
 
@@ -79,12 +81,12 @@ impl Parser<'_> {
         }
     }
 
-    /// Keeps the last entry for each key and warns about the others.
+    /// Keeps the last entry for each key and reports the others.
     pub(super) fn without_duplicates<'n>(&self, entries: &'n [Entry]) -> Vec<&'n Entry> {
         let mut last = HashMap::new();
         for entry in entries {
             if let Some(first) = last.insert(&entry.key, entry) {
-                self.diagnostics.report(self.duplicate(first, entry));
+                self.diagnostics.report(self.duplicate(first, entry, Severity::Warning));
             }
         }
         entries.iter().filter(|entry| std::ptr::eq(last[&entry.key], *entry)).collect()
@@ -116,9 +118,11 @@ impl Parser<'_> {
         }
     }
 
-    fn duplicate(&self, first: &Entry, second: &Entry) -> Diagnostic {
+    fn duplicate(&self, first: &Entry, second: &Entry, if_equal: Severity) -> Diagnostic {
+        let severity = if first.value.to_value() == second.value.to_value() { if_equal } else { Severity::Error };
         let (line, _) = self.source.position(first.key_span.start);
-        warning(second.key_span, format!("duplicate key `{}` overrides the one on line {line}", second.key))
+        error(second.key_span, format!("duplicate key `{}` overrides the one on line {line}", second.key))
+            .with_severity(severity)
             .help("remove one of them, or merge them")
     }
 }

@@ -6,7 +6,7 @@ use crate::ast::{Body, DefaultProvider, Name, OptionName, Pin, Resource, Target}
 use crate::diagnostic::{Diagnostic, Result, Severity, error, warning};
 use crate::syntax::{Entry, Node};
 
-/// `condition` and `metadata` only get a warning, because the reference host deploys resources that have them.
+/// The reference host accepts `condition` and `metadata`, and ignores both.
 const FIELDS: &[&str] = &["type", "name", "properties", "options", "get", "defaultProvider", "condition", "metadata"];
 
 /// The keys that other tools use for loops and conditions, also after `fn::`.
@@ -31,7 +31,7 @@ impl Parser<'_> {
             repetition: None,
         };
         self.get(&record, &mut resource)?;
-        self.warn_about_ignored_fields(&record, &resource);
+        self.report_ignored_fields(&entry.key, &record, &resource);
         if self.boolean_field(&record, "defaultProvider") {
             add_default_provider(body, &resource.target)?;
         }
@@ -44,16 +44,17 @@ impl Parser<'_> {
             let both = error(entry.key_span, "a resource cannot have both `get` and `properties`");
             return Err(both.help("move lookup properties to `get.state`"));
         }
-        let get = self.record(&entry.value, &["id", "state"]);
+        let get = self.record(&entry.value, &["id", "state"], Severity::Error);
         let missing = || error(entry.key_span, "`get` has no `id`").help("add the ID of the existing resource");
         resource.get_id = Some(self.expr(get.get("id").ok_or_else(missing)?));
         resource.properties = get.entry("state").map(|entry| self.properties(entry));
         Ok(())
     }
 
-    fn warn_about_ignored_fields(&self, record: &Record<'_>, resource: &Resource) {
+    fn report_ignored_fields(&self, key: &str, record: &Record<'_>, resource: &Resource) {
         if let Some(entry) = record.entry("condition") {
-            let ignored = warning(entry.key_span, "`condition` has no effect: the resource is always created");
+            let ignored = error(entry.key_span, "`condition` has no effect: the resource would always be created")
+                .with_severity(if entry.value.boolean() == Ok(true) { Severity::Warning } else { Severity::Error });
             self.diagnostics.report(ignored.help("write `fn::pulumi:if: [CONDITION, RESOURCE]` around the resource"));
         }
         if let Some(entry) = record.entry("metadata") {
@@ -64,8 +65,9 @@ impl Parser<'_> {
         let target = &resource.target;
         let is_stack_reference = target.token.text == "pulumi:pulumi:StackReference";
         if let Some(id) = resource.get_id.as_ref().filter(|_| is_stack_reference) {
-            let ignored = warning(id.span, "`get.id` has no effect on a stack reference");
-            self.diagnostics.report(ignored.help("name the stack in `properties.name`"));
+            let ignored = error(id.span, "`get.id` has no effect on a stack reference")
+                .with_severity(if id_repeats_stack(record, key) { Severity::Warning } else { Severity::Error });
+            self.diagnostics.report(ignored.help("remove `get`, and name the stack in `properties.name`"));
         }
 
         for (option, expr) in &target.options {
@@ -102,6 +104,13 @@ impl Parser<'_> {
         let options = allowed.iter().filter_map(|(field, option)| Some((*option, self.expr(record.get(field)?))));
         Ok(Target { token, pin, options: options.collect(), component: None })
     }
+}
+
+/// Whether `get.id` names the stack that the reference `key` reads anyway.
+fn id_repeats_stack(record: &Record<'_>, key: &str) -> bool {
+    let Some(get) = record.get("get") else { return false };
+    let stack = get.get("state").and_then(|state| state.get("name")).map_or(Ok(key), Node::string);
+    get.get("id").is_some_and(|id| id.string() == stack)
 }
 
 fn option_fields(options: &[(&'static str, OptionName)]) -> Vec<&'static str> {

@@ -6,12 +6,9 @@ use std::path::{Path, PathBuf};
 use super::files::read_source;
 use crate::ast::{DeclarationKind, Name, Program};
 use crate::diagnostic::{Diagnostics, Result, error};
-use crate::parse::{check_default_provider_pins, parse};
+use crate::parse::{FREE_KEY_PREFIX, check_default_provider_pins, parse};
 
 const MAX_DEPTH: usize = 64;
-
-/// Keys with this prefix may hold anchors in an included file.
-const FREE_KEY_PREFIX: &str = "x-";
 
 /// Includes each file once. `main` is the path of the program's own file, unless a compiler printed it.
 pub(super) fn expand(program: &mut Program, directory: &Path, main: Option<&Path>, diagnostics: &Diagnostics) {

@@ -22,6 +22,8 @@ use crate::parse::parse;
 /// The first of these files that exists is the program.
 const PROGRAM_FILES: [&str; 5] = ["Main.json", "Main.yaml", "Pulumi.yaml", "Pulumi.yml", "Pulumi.json"];
 
+const PLUGIN_FILE: &str = "PulumiPlugin.yaml";
+
 pub(crate) struct Project {
     pub program: Program,
     /// The packages that have a declaration file.
@@ -31,7 +33,7 @@ pub(crate) struct Project {
 impl Project {
     /// Loads whichever `directory` contains, a program or a plugin.
     pub fn load(directory: &Path, compiler: Option<&Compiler>, diagnostics: &Diagnostics) -> Result<Self> {
-        match program_file(directory).is_err() && directory.join("PulumiPlugin.yaml").exists() {
+        match program_file(directory).is_err() && directory.join(PLUGIN_FILE).exists() {
             true => Self::load_plugin(directory, diagnostics),
             false => Self::load_program(directory, compiler, diagnostics),
         }
@@ -57,7 +59,10 @@ impl Project {
         let mut program = Program::default();
         for path in list_directory(directory)?.iter().filter(|path| files::is_yaml(path)) {
             let source = read_source(directory, path, diagnostics)?;
-            merge(&mut program, parse(&source, diagnostics)?)?;
+            // Other files, such as a linter's settings or a manifest with several documents, are not held to our rules.
+            let is_code = source.name == PLUGIN_FILE || source.text.to_ascii_lowercase().contains("components");
+            let discarded = Diagnostics::default();
+            merge(&mut program, parse(&source, if is_code { diagnostics } else { &discarded })?)?;
         }
         if program.name.is_none() {
             return Err(error(None, "the plugin has no `name`").help("add it to PulumiPlugin.yaml"));

@@ -35,6 +35,8 @@ pub(crate) enum NodeKind {
 pub(crate) struct Entry {
     pub key: Rc<str>,
     pub key_span: Span,
+    /// The entry takes the place of one that `<<` would merge in.
+    pub overrides_merged: bool,
     pub value: Node,
 }
 

@@ -6,7 +6,7 @@ use granit_parser::{Event, Options, Parser, ScalarStyle, ScanError, StrInput, Ta
 
 use super::lenient::Repaired;
 use super::{Entry, Node, NodeKind, scalar};
-use crate::diagnostic::{Diagnostic, Diagnostics, Result, Source, Span, error, warning};
+use crate::diagnostic::{Diagnostic, Diagnostics, Result, Source, Span, error};
 
 /// The deepest nesting of a document, with aliases expanded. It bounds recursion over nodes and expressions.
 const MAX_DEPTH: usize = 400;
@@ -17,7 +17,10 @@ const MAX_NODES: usize = 1_000_000;
 /// A long string counts as one node per this many bytes.
 const BYTES_PER_NODE: usize = 64;
 
-/// Reads the first document of a YAML or JSON file.
+/// The namespace of tags such as `!!str`.
+const STANDARD_TAGS: &str = "tag:yaml.org,2002:";
+
+/// Reads the only document of a YAML or JSON file.
 pub(crate) fn read(source: &Source, diagnostics: &Diagnostics) -> Result<Node> {
     // The parser would take a NUL for the end of the file and drop the rest of the program.
     if let Some(offset) = source.text.find('\0') {
@@ -40,10 +43,8 @@ fn document(source: &Source, repaired: Option<&Repaired>, options: Options, diag
     let root = reader.node(0)?.filter(|root| !matches!(root.kind, NodeKind::Null));
     let root =
         root.ok_or_else(|| error(source.span(0, 0), "the file is empty").help("write `{}` for an empty program"))?;
-    // Stray content after the root node is only detected past the end of the document.
-    reader.event()?;
-    if let (Event::MappingStart { .. }, span) = reader.event()? {
-        diagnostics.report(warning(span, "only the first YAML document is used").help("remove the `---` above"));
+    if let Some(span) = reader.next_content()? {
+        diagnostics.report(error(span, "a file can have only one YAML document").help("remove the `---` above"));
     }
     Ok(root)
 }
@@ -76,10 +77,10 @@ impl<'a> Reader<'a> {
         if !event.is_node() {
             return Ok(None);
         }
-        if event.tag().is_some_and(|tag| tag.core_suffix().is_none()) {
+        if event.tag().is_some_and(|tag| !is_supported(tag)) {
             let help =
                 "instead of `!Ref`, `!GetAtt` or `!Sub`, write `${name.property}`; quote a string that starts with `!`";
-            self.diagnostics.report(warning(span, "the YAML tag before this value is ignored").help(help));
+            self.diagnostics.report(error(span, "the YAML tag before this value is not supported").help(help));
         }
 
         let anchor_id = event.anchor_id();
@@ -101,6 +102,19 @@ impl<'a> Reader<'a> {
         }
         self.deepest = self.deepest.max(deepest_before);
         Ok(Some(node))
+    }
+
+    /// Skips empty documents, and returns the start of the next other one.
+    fn next_content(&mut self) -> Result<Option<Span>> {
+        loop {
+            match self.event()? {
+                (Event::StreamEnd { .. }, _) => return Ok(None),
+                (Event::Scalar { value, style, tag, .. }, _)
+                    if matches!(scalar_kind(&value, style, tag.as_deref()), NodeKind::Null) => {}
+                (event, span) if event.is_node() => return Ok(Some(span)),
+                _ => {}
+            }
+        }
     }
 
     /// Reads the nodes of a collection and extends its span over them.
@@ -126,32 +140,42 @@ impl<'a> Reader<'a> {
             if written == Some("<<") {
                 self.diagnostics.extension(key.span, "a merge key");
             }
-            self.warn_about_bare_colon(key, name);
+            self.reject_bare_colon(key, name);
             match (written, &value.kind) {
                 (Some("<<"), NodeKind::List(mappings)) => merged.extend(mappings.iter()),
                 (Some("<<"), _) => merged.push(value),
-                _ => entries.push(Entry { key: name.clone(), key_span: key.span, value: value.clone() }),
+                _ => entries.push(Entry {
+                    key: name.clone(),
+                    key_span: key.span,
+                    overrides_merged: false,
+                    value: value.clone(),
+                }),
             }
         }
 
         if !merged.is_empty() {
             let mut keys: HashSet<_> = entries.iter().map(|entry| entry.key.clone()).collect();
+            let (own, mut offered) = (entries.len(), HashSet::new());
             for mapping in merged {
                 let help = "a merge key takes an anchor; to merge computed objects, use `fn::pulumi:merge`";
                 let added = mapping.entries().map_err(|cause| cause.help(help))?;
-                entries.extend(added.iter().filter(|entry| keys.insert(entry.key.clone())).cloned());
+                // Duplicates within one merged mapping stay, so that the parser reports them.
+                entries.extend(added.iter().filter(|entry| !keys.contains(&entry.key)).cloned());
+                keys.extend(added.iter().map(|entry| entry.key.clone()));
+                offered.extend(added.iter().map(|entry| &entry.key));
             }
+            entries.iter_mut().take(own).for_each(|entry| entry.overrides_merged = offered.contains(&entry.key));
         }
         Ok(NodeKind::Mapping(entries.into()))
     }
 
     /// YAML 1.2 reads `[s3:, x]` as a list that starts with the object `{s3: null}`.
-    fn warn_about_bare_colon(&self, key: &Node, name: &str) {
+    fn reject_bare_colon(&self, key: &Node, name: &str) {
         let written =
             self.source.text.get(key.span.start..).and_then(|rest| rest.strip_prefix(name)?.strip_prefix(':'));
         if written.is_some_and(|rest| rest.starts_with([',', ']', '}'])) {
             let message = format!("`{name}:` is a key without a value, but the reference host reads it as a string");
-            self.diagnostics.report(warning(key.span, message).help("put it in quotes, or write `null` after it"));
+            self.diagnostics.report(error(key.span, message).help("put it in quotes, or write `null` after it"));
         }
     }
 
@@ -216,6 +240,12 @@ impl<'a> Reader<'a> {
 
 fn too_deep(span: Span) -> Diagnostic {
     error(span, format!("the document is nested more than {MAX_DEPTH} levels deep")).help("flatten the structure")
+}
+
+/// `yq` writes `!!merge` before `<<`, and a timestamp is a string with or without its tag.
+fn is_supported(tag: &Tag) -> bool {
+    tag.core_suffix().is_some()
+        || matches!(tag.suffix_in_namespace(STANDARD_TAGS).as_deref(), Some("merge" | "timestamp"))
 }
 
 fn scalar_kind(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> NodeKind {

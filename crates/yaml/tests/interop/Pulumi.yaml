@@ -8,10 +8,11 @@ config:
 variables:
   nothing: null
   nested: [a, {b: 1.5, c: [true]}]
+  text: ${count} ${nothing} ${nested} $$ $${a} $
   scalars:
-    - [2012-10-17, 2001-12-14T21:59:43Z, 012345678901, 0123, 089, no, on, y, 1.10, 1.2.3, 12:30, ~, True, tRUE]
+    - [2012-10-17, 2001-12-14T21:59:43Z, 0123, 089, no, on, y, 1.10, 1.2.3, 12:30, ~, True, tRUE]
     - [0x1F, 0o17, 0b11, -0b11, 1_000, _1, 1e3, 1e999, 123e4567, .5, 5., -0, +7, +-1, inf, 18446744073709551616]
-    - [!!str 5, !!int "8", !!float 1, !custom 6, "1.10", 1e21, 1e-7, 0.000001]
+    - [!!str 5, !!int "8", !!float 1, "1.10", 1e21, 1e-7, 0.000001]
     - "<&> \u2028 \b \t é"
     - >
       folded
@@ -29,8 +30,8 @@ resources:
         scalars: ${scalars}
         json:
           fn::toJSON: {z: "${scalars}", a: null}
-        text: ${count} ${nothing} ${nested} $$ $${a} $
-        nulls: {a: null, b: [null, {c: null}], d: {}, e: []}
+        text: ${text}
+        nulls: {a: "${nothing}", b: [null, {c: "${nothing}"}], d: {}, e: []}
         split: [{fn::split: ["", "aé"]}, {fn::split: [",", ""]}]
         secret: {fn::secret: {a: 1}}
         selected: {fn::select: [0, [a, {fn::secret: b}]]}

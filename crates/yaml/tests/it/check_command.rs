@@ -69,6 +69,14 @@ fn components_of_a_plugin_are_checked() {
 }
 
 #[test]
+fn other_yaml_files_of_a_plugin_may_have_several_documents() {
+    let plugin = ("PulumiPlugin.yaml", "name: p\ncomponents: {A: {}}");
+    assert_eq!(check(&[plugin, ("lint.yaml", "output: {a: !env b}\n---\nkind: Job")], &[]), (true, String::new()));
+    let (passed, output) = check(&[plugin, ("b.yaml", "components: {B: {}}\n---\ncomponents: {C: {}}")], &[]);
+    assert!(!passed && output.contains("only one YAML document"), "{output}");
+}
+
+#[test]
 fn missing_program_and_compiler_are_errors() {
     assert_contains(&check(&[], &["absent"]).1, &["no program in absent"]);
     assert_contains(
@@ -78,10 +86,10 @@ fn missing_program_and_compiler_are_errors() {
 }
 
 #[test]
-fn cloudformation_tags_cause_a_warning() {
-    let (passed, output) = check(&[("Pulumi.yaml", "outputs: {a: !Ref b, c: !!str 1}")], &["--strict", "--short"]);
+fn cloudformation_tags_are_errors() {
+    let (passed, output) = check(&[("Pulumi.yaml", "outputs: {a: !Ref b, c: !!str 1}")], &["--short"]);
     assert_eq!((passed, output.lines().count()), (false, 1), "{output}");
-    assert_contains(&output, &["tag before this value is ignored"]);
+    assert_contains(&output, &["tag before this value is not supported"]);
 }
 
 #[test]

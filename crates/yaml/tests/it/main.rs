@@ -6,6 +6,7 @@ mod convert;
 mod fake_engine;
 mod golden;
 mod host;
+mod ignored;
 mod manual;
 mod resource_limits;
 mod service;
