@@ -20,10 +20,13 @@ const LINE_ENDING: &str = if cfg!(windows) { "\r\n" } else { "\n" };
 /// Runs the CLI with arguments and an input.
 type Run<'a> = dyn FnMut(&[&str], Option<&[u8]>) -> Result<Vec<u8>, String> + 'a;
 
-/// Sets the keys that `stack` lacks, and returns their number. Every failure is a warning.
-pub(crate) fn store(stack: Option<&str>, values: &Values, diagnostics: &mut Diagnostics) -> usize {
+/// Shows a line to the user at once, whereas diagnostics appear at the end.
+type Announce<'a> = dyn Fn(String) + 'a;
+
+/// Sets the keys that `stack` lacks. Every failure is a warning.
+pub(crate) fn store(stack: Option<&str>, values: &Values, announce: &Announce<'_>, diagnostics: &mut Diagnostics) {
     if values.is_empty() {
-        return 0;
+        return;
     }
     let Some(stack) = stack else {
         let message =
@@ -33,7 +36,7 @@ pub(crate) fn store(stack: Option<&str>, values: &Values, diagnostics: &mut Diag
             commands::set_config("<KEY>", true)
         );
         diagnostics.report(warning(None, message, help));
-        return 0;
+        return;
     };
     // The user's own directory, because the paths of a backend and of a passphrase file can be relative to it.
     let mut run = |arguments: &[&str], input: Option<&[u8]>| {
@@ -41,9 +44,9 @@ pub(crate) fn store(stack: Option<&str>, values: &Values, diagnostics: &mut Diag
     };
     let Some(project) = project_name() else {
         diagnostics.report(not_stored(stack, values.keys(), "failed to read the project's name from Pulumi.yaml"));
-        return 0;
+        return;
     };
-    store_with(&mut run, &project, stack, values, diagnostics)
+    store_with(&mut run, &project, stack, values, announce, diagnostics);
 }
 
 fn project_name() -> Option<String> {
@@ -52,13 +55,20 @@ fn project_name() -> Option<String> {
     Some(root.get("name")?.text().ok()?.to_owned())
 }
 
-fn store_with(run: &mut Run<'_>, project: &str, stack: &str, values: &Values, diagnostics: &mut Diagnostics) -> usize {
+fn store_with(
+    run: &mut Run<'_>,
+    project: &str,
+    stack: &str,
+    values: &Values,
+    announce: &Announce<'_>,
+    diagnostics: &mut Diagnostics,
+) {
     let option = format!("--stack={stack}");
     let existing = match require_project(project, stack).and_then(|()| read(run, &option)) {
         Ok(existing) => existing,
         Err(cause) => {
             diagnostics.report(not_stored(stack, values.keys(), &cause));
-            return 0;
+            return;
         }
     };
 
@@ -79,16 +89,21 @@ fn store_with(run: &mut Run<'_>, project: &str, stack: &str, values: &Values, di
         }
     }
 
+    if !missing.is_empty() {
+        announce(format!(
+            "Secret config keys to store in the stack {stack}, with one run of `pulumi` each: {}",
+            missing.len()
+        ));
+    }
     // `set-all` takes its values only as arguments, which other users of the machine can read.
     for (count, (key, value)) in missing.iter().enumerate() {
         let input = format!("{value}{LINE_ENDING}");
         if let Err(cause) = run(&["config", "set", "--secret", &option, key], Some(input.as_bytes())) {
             // The others would fail too, perhaps each after the timeout.
             diagnostics.report(not_stored(stack, missing[count..].iter().map(|(key, _)| *key), &cause));
-            return count;
+            return;
         }
     }
-    missing.len()
 }
 
 /// The CLI would encrypt for the other project's stack, and write the result into this project's file.
@@ -124,27 +139,30 @@ fn list<'a>(keys: impl Iterator<Item = &'a String>) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::cell::RefCell;
+
     use serde_json::json;
 
     use super::*;
 
-    /// Stores `a`, `b` and `c`. Returns the calls, each with its input, and the warnings. Setting `failing` fails.
+    /// Stores `a`, `b` and `c`. Returns the announcements and the calls, each with its input, and the warnings.
+    /// Setting `failing` fails.
     fn calls(stack: &str, existing: &Result<String, String>, failing: &str) -> (Vec<String>, String) {
-        let mut calls = Vec::new();
+        let calls = RefCell::new(Vec::new());
         let mut run = |arguments: &[&str], input: Option<&[u8]>| {
             let Some(input) = input else { return existing.clone().map(String::into_bytes) };
             let input = std::str::from_utf8(input).unwrap().strip_suffix(LINE_ENDING).unwrap();
-            calls.push(format!("{} < {input}", arguments.join(" ")));
+            calls.borrow_mut().push(format!("{} < {input}", arguments.join(" ")));
             if arguments.contains(&failing) { Err("denied".to_owned()) } else { Ok(Vec::new()) }
         };
         let values = [("a", "summer\n"), ("b", r#"["winter"]"#), ("c", "spring")];
         let values = values.map(|(key, value)| (key.to_owned(), value.to_owned()));
         let mut diagnostics = Diagnostics::default();
-        store_with(&mut run, "shop", stack, &values.into(), &mut diagnostics);
+        store_with(&mut run, "shop", stack, &values.into(), &|line| calls.borrow_mut().push(line), &mut diagnostics);
         assert!(!diagnostics.has_errors());
         let warnings: String = diagnostics.into_sorted().iter().map(|it| format!("{}; ", it.message)).collect();
         assert!(!["summer", "winter", "spring"].iter().any(|it| warnings.contains(it)), "{warnings}");
-        (calls, warnings)
+        (calls.take(), warnings)
     }
 
     #[test]
@@ -155,14 +173,21 @@ mod tests {
             "shop:c": {"value": "autumn"},
         });
         let (calls, warnings) = calls("dev", &Ok(existing.to_string()), "");
-        assert_eq!(calls, ["config set --secret --stack=dev a < summer\n"]);
+        let count = "Secret config keys to store in the stack dev, with one run of `pulumi` each: 1";
+        assert_eq!(calls, [count, "config set --secret --stack=dev a < summer\n"]);
         assert_eq!(warnings, "`c` in the config of the stack dev differs from AWS, and is not overwritten; ");
+    }
+
+    #[test]
+    fn repeated_import_announces_and_sets_nothing() {
+        let existing = json!({"shop:a": {"value": "summer\n"}, "shop:b": {"value": "[\"winter\"]"}, "shop:c": {"value": "spring"}});
+        assert_eq!(calls("dev", &Ok(existing.to_string()), ""), (Vec::new(), String::new()));
     }
 
     #[test]
     fn failure_names_the_keys_that_are_not_stored() {
         let (calls, warnings) = calls("org/shop/dev", &Ok("{}".to_owned()), "b");
-        assert_eq!(calls.len(), 2);
+        assert!(calls.len() == 3 && calls[0].ends_with(": 3"), "{calls:?}");
         assert_eq!(warnings, "failed to store `b`, `c` in the config of the stack org/shop/dev: denied; ");
     }
 

@@ -86,12 +86,7 @@ impl Converter for Service {
             }
 
             import_file::keep_out_of_git(&resources, diagnostics);
-            let stored = stack_config::store(config_stack.as_deref(), &config, diagnostics);
-            if let Some(stack) = config_stack
-                && stored > 0
-            {
-                output::print(&format!("Secret config keys stored in the stack {stack}: {stored}"));
-            }
+            stack_config::store(config_stack.as_deref(), &config, &|line| output::print(&line), diagnostics);
             Some(resources)
         })
         .await?;
