@@ -159,6 +159,7 @@ class Sandbox:
 def configuration(pcl: Path, template: Template) -> dict[str, str]:
     """Returns values for the config that the project in `pcl` requires, and the name of the CloudFormation stack."""
     values = {"stackId": STACK_ID, "awsRegion": REGION, "awsAccountId": ACCOUNT, "customResourceBucket": "responses"}
+    values |= {"awsPartition": "aws", "awsUrlSuffix": "amazonaws.com"}
     # A parameter whose default is a dynamic reference is required too.
     values |= {name: template.resolve(parameter["Value"]) for name, parameter in template.parameters.items()}
     values = {name.lower(): value for name, value in (values | template.supplied).items()}

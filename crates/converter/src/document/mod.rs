@@ -7,13 +7,13 @@ mod scalar;
 mod writer;
 mod yaml;
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 
 pub(crate) use reader::{BYTES_PER_NODE, Budget, MAX_BYTES, MAX_NODES, read};
 pub(crate) use scalar::is_number;
 pub(crate) use writer::to_json;
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Location, error, warning};
+use crate::diagnostic::{Diagnostic, Diagnostics, Location, Severity, error};
 
 #[derive(Debug, Clone)]
 pub(crate) struct Node {
@@ -86,18 +86,21 @@ impl Node {
     }
 }
 
-/// Keeps the last value of each key, as CloudFormation does.
+/// Keeps the last value of each key, as CloudFormation does. An earlier one that differs is an error.
 fn without_duplicates(mut entries: Vec<(String, Node)>, diagnostics: &mut Diagnostics) -> Vec<(String, Node)> {
-    let mut keys = HashSet::new();
-    entries.reverse();
-    entries.retain(|(key, value)| {
-        let is_last = keys.insert(key.clone());
-        if !is_last {
-            let message = format!("the key `{key}` appears again below, so this value is ignored");
-            diagnostics.report(warning(&value.at, message, "remove or rename one of them"));
+    let mut next = HashMap::new();
+    let mut is_last = Vec::new();
+    for (key, value) in entries.iter().rev() {
+        let later = next.insert(key, value);
+        if let Some(later) = later {
+            let is_same = to_json(later, false) == to_json(value, false);
+            let message = format!("the key `{key}` appears again below, so CloudFormation ignores this value");
+            let duplicate = error(&value.at, message, "remove it, or merge the two values");
+            let severity = if is_same { Severity::Warning } else { Severity::Error };
+            diagnostics.report(Diagnostic { severity, ..duplicate });
         }
-        is_last
-    });
-    entries.reverse();
+        is_last.push(later.is_none());
+    }
+    entries.retain(|_| is_last.pop() == Some(true));
     entries
 }

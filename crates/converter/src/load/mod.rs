@@ -118,9 +118,10 @@ impl Loader<'_> {
         // SAM cannot read loops, and the size of a stack includes their instances.
         let root = template::expand_loops(&root, diagnostics);
         let (root, looped) = diagnostics.check(root)?;
-        let root = sam::expand(root.into_owned(), self.region, diagnostics)?;
+        let (root, fixed) = sam::expand(root.into_owned(), self.region, diagnostics)?;
         let mut template = Template { file: name.to_owned(), ..template::parse(&root, diagnostics) };
         template.mark_looped(&looped);
+        template.mark_expanded(&fixed, "the SAM template");
         let declarations = root.get("Resources").and_then(|it| it.entries().ok()).unwrap_or_default();
         let declarations: HashMap<_, _> = declarations.iter().map(|(name, node)| (name, node)).collect();
         let mut nested = Vec::new();

@@ -64,8 +64,8 @@ pub(crate) struct Parameter {
     /// The default is `!Ref AWS::NoValue`.
     pub is_optional: bool,
     pub allowed_values: Vec<String>,
-    /// A loop was expanded for the default.
-    pub decides_loop: bool,
+    /// The part of the template that was expanded for the default, as a noun phrase.
+    pub expands: Option<&'static str>,
     /// The constraints of a `Number` do not rule out 0.
     pub admits_zero: bool,
     /// `MinLength`, `AllowedPattern` and the like, in words.
@@ -120,7 +120,12 @@ pub(crate) struct Output {
 impl Template {
     /// Marks the parameters that [`expand_loops`] has returned.
     pub fn mark_looped(&mut self, names: &HashSet<String>) {
-        self.parameters.iter_mut().for_each(|it| it.decides_loop |= names.contains(&it.name));
+        self.mark_expanded(names, "a loop");
+    }
+
+    /// Marks the parameters for whose defaults `part` was expanded, so that the program accepts no other values.
+    pub fn mark_expanded(&mut self, names: &HashSet<String>, part: &'static str) {
+        self.parameters.iter_mut().filter(|it| names.contains(&it.name)).for_each(|it| it.expands = Some(part));
     }
 }
 

@@ -58,7 +58,7 @@ pub(super) fn parse(name: &str, node: &Node) -> Result<Parameter> {
         default,
         is_optional,
         allowed_values,
-        decides_loop: false,
+        expands: None,
         admits_zero: lists_zero && minimum.is_none_or(|minimum| minimum <= 0.0),
         constraints,
     })

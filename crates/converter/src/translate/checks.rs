@@ -4,12 +4,16 @@
 //! CloudFormation rejects such a value. Config that only fills a property is not checked, so that it can take new values.
 //!
 //! Each check is a variable that nothing reads: a value that passed through the placeholder would lose its type.
-//! Generated code evaluates it before any resource, and so does our YAML host.
+//! Generated code evaluates it before any resource, and so does our YAML host. The exception is a check that calls
+//! the provider: generated code does not wait for it, so there only a preview is sure to fail first.
 
 use std::collections::{BTreeSet, HashSet};
 
+use heck::ToSnakeCase;
+
 use super::config::config_value;
 use super::program::Translator;
+use super::settings::{self, Purpose};
 use super::shape::Shape;
 use crate::pcl::{Body, Declaration, Operator, Term};
 use crate::template::{Expr, ExprKind, Parameter};
@@ -50,7 +54,21 @@ impl<'a> Translator<'a> {
             let (terms, note) = (values.iter().map(Term::string).collect(), one_of(&name, &values));
             declarations.push(self.check(&name, &Term::name(&name), terms, &note));
         }
+        self.check_pseudo_parameters();
         declarations
+    }
+
+    /// Compares the config that conditions read as the account or region with the provider's own.
+    /// A component gets that config from the program, which checks it.
+    fn check_pseudo_parameters(&mut self) {
+        for (name, setting) in Vec::from_iter(self.settings.values().filter(|_| !self.is_component).cloned()) {
+            let Purpose::Pseudo(pseudo) = setting.purpose else { continue };
+            let Some((_, result)) = settings::function(pseudo) else { continue };
+            let test = is_one_of(&Term::name(&name), [self.pseudo(pseudo, &setting.at)]);
+            let note =
+                format!("{name} must be the {} that this stack deploys to", result.to_snake_case().replace('_', " "));
+            self.share_constant(&format!("{name} is valid"), Term::choice(test, Term::Boolean(true), stop(&note)));
+        }
     }
 
     fn parameter_check(&mut self, parameter: &'a Parameter) -> Option<Declaration> {
@@ -58,14 +76,14 @@ impl<'a> Translator<'a> {
         if !self.is_checkable(parameter) {
             return None;
         }
-        let variable = self.parameters.get_mut(name).filter(|it| it.is_used || parameter.decides_loop)?;
+        let variable = self.parameters.get_mut(name).filter(|it| it.is_used || parameter.expands.is_some())?;
         variable.is_used = true;
         let variable = variable.name.clone();
         let key = if self.is_component { variable.clone() } else { super::names::config_key(name) };
 
-        if parameter.decides_loop {
+        if let Some(expanded) = parameter.expands {
             self.uses.entry(name).or_default().add(&Shape::String);
-            return Some(self.loop_check(parameter, &variable, &key));
+            return Some(self.default_check(parameter, expanded, &variable, &key));
         }
         let values = Some(self.known_values(parameter)).filter(|it| (1..=MAX_VALUES).contains(&it.len()))?;
         let shape = self.config_shape(parameter);
@@ -74,7 +92,7 @@ impl<'a> Translator<'a> {
         (!terms.is_empty()).then(|| self.check(&variable, &Term::name(&variable), terms, &one_of(&key, &values)))
     }
 
-    fn loop_check(&mut self, parameter: &Parameter, variable: &str, key: &str) -> Declaration {
+    fn default_check(&mut self, parameter: &Parameter, expanded: &str, variable: &str, key: &str) -> Declaration {
         let default = parameter.default.as_deref().unwrap_or_default();
         let (value, expected) = if parameter.is_list {
             let items = Vec::from_iter(default.split(',').map(str::trim)).join(",");
@@ -83,7 +101,7 @@ impl<'a> Translator<'a> {
             (Term::name(variable), config_value(default, &self.config_shape(parameter)))
         };
         let note = format!(
-            "{key} must be {default}, for which a loop was expanded; convert the template again with another default"
+            "{key} must be {default}, for which {expanded} was expanded; convert the template again with another default"
         );
         self.check(variable, &value, vec![expected], &note)
     }

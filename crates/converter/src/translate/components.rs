@@ -64,18 +64,29 @@ fn collect<'s>(
     }
 }
 
+/// Whether a nested stack has other tags than the one that SAM gives every application.
+fn has_own_tags(tags: &Expr) -> bool {
+    let is_from_sam = |tag: &Expr| {
+        tag.entries().iter().any(|(field, it)| field == "Key" && it.constant() == Some("lambda:createdBy"))
+    };
+    match &tags.kind {
+        ExprKind::List(items) => !items.iter().all(is_from_sam),
+        kind => !matches!(kind, ExprKind::Null | ExprKind::NoValue),
+    }
+}
+
 impl<'a> Translator<'a> {
     /// Returns the inputs of an instance. It includes defaults, which Pulumi's Python generator ignores in a component.
     pub(super) fn component_inputs(&mut self, resource: &'a Resource, interface: &Interface) -> Vec<(String, Term)> {
         let Some(nested) = self.stack.nested.get(&resource.name) else { return Vec::new() };
         for (name, value) in &resource.properties {
-            if !matches!(name.as_str(), "TemplateURL" | "Parameters") {
-                let help = if name == "Tags" {
-                    "tag its resources, or set `defaultTags`"
-                } else {
-                    "check that you do not need it"
-                };
-                self.note(&value.at, format!("`{name}` of a nested stack has no equivalent"), help);
+            let message = format!("`{name}` of a nested stack has no equivalent");
+            match name.as_str() {
+                "TemplateURL" | "Parameters" => {}
+                "Tags" if has_own_tags(value) => {
+                    self.lost_setting("stack tags", &value.at, message, "tag its resources, or set `defaultTags`");
+                }
+                _ => self.note(&value.at, message, "check that you do not need it"),
             }
         }
 

@@ -327,6 +327,23 @@ impl<'a> Translator<'a> {
         self.diagnostics.report(warning(at, message, help));
     }
 
+    /// Stops the program at a setting without which the current resource would differ from the template's.
+    /// In a running stack the setting has taken effect already, so there it is only noted.
+    pub fn lost_setting(&mut self, name: &str, at: &Location, message: String, help: &str) {
+        if self.running.is_some() {
+            return self.note(at, message, help);
+        }
+        let placeholder = self.placeholder(at, message, help);
+        self.wait_for(name, placeholder);
+    }
+
+    /// Declares a variable with `placeholder`, on which the current resource depends.
+    pub fn wait_for(&mut self, name: &str, placeholder: Term) {
+        let name = self.names.add(name, "Property");
+        self.blockers.push(Term::name(&name));
+        self.body.push(Declaration { comments: Vec::new(), body: Body::Local(name, placeholder) });
+    }
+
     /// Warns about a value without an equivalent, and returns a placeholder that stops the program.
     pub fn placeholder(&mut self, at: &Location, message: String, help: &str) -> Term {
         let placeholder = Term::placeholder(&format!("{message} (line {})", at.line));

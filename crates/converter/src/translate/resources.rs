@@ -75,7 +75,11 @@ impl<'a> Translator<'a> {
                 "UpdatePolicy" => "updates follow the service's defaults, so roll out changes to instances yourself",
                 _ => "`cfn-init` needs a CloudFormation stack, so move this setup into the user data",
             };
-            self.note(at, format!("{attribute} has no equivalent"), help);
+            let message = format!("{attribute} has no equivalent");
+            match *attribute {
+                "AWS::CloudFormation::Init" => self.lost_setting("cfn init", at, message, help),
+                _ => self.note(at, message, help),
+            }
         }
         if resource.is_nested_stack() && !matches!(target, Target::Component(_)) {
             let message =

@@ -7,7 +7,7 @@ use super::lists::without_null_entries;
 use super::program::Translator;
 use super::shape::{Shape, find_property};
 use crate::diagnostic::{Location, suggest, warning};
-use crate::pcl::{Body, Declaration, Term};
+use crate::pcl::Term;
 use crate::template::{Condition, Expr, ExprKind};
 
 impl<'a> Translator<'a> {
@@ -195,9 +195,7 @@ impl<'a> Translator<'a> {
         let known = properties.iter().filter(|it| it.input()).map(|it| it.cfn_name());
         let help = suggest(key, known, "remove it, or check its indentation");
         let placeholder = self.placeholder(&value.at, format!("the schema has no input `{key}` here"), &help);
-        let name = self.names.add(&format!("unknown {key}"), "Property");
-        self.blockers.push(Term::name(&name));
-        self.body.push(Declaration { comments: Vec::new(), body: Body::Local(name, placeholder) });
+        self.wait_for(&format!("unknown {key}"), placeholder);
     }
 }
 

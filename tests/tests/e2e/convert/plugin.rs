@@ -20,6 +20,41 @@ fn only_template_is_found_and_deployed_with_its_warning_shown() {
 
 mod slow {
     use super::*;
+    use crate::convert::REGION;
+
+    #[test]
+    fn config_of_another_account_or_region_stops_the_program_before_any_write() {
+        let template = format!(
+            "Conditions:
+  IsHome: !And [!Equals [!Ref 'AWS::AccountId', '123456789012'], !Equals [!Ref 'AWS::Region', {REGION}]]
+Resources:
+  Audit: {{Type: AWS::Logs::LogGroup, Properties: {{RetentionInDays: !If [IsHome, 3653, 1]}}}}
+  Jobs: {{Type: AWS::SQS::Queue}}
+"
+        );
+        let templates = Templates::new(&[("audit.yaml", &template)]);
+        assert!(templates.convert(&[]).ok);
+        templates.sandbox.init_stack().unwrap();
+        let up = |account: &str, region: &str| {
+            let (account, region) = (format!("awsAccountId={account}"), format!("awsRegion={region}"));
+            templates.sandbox.succeed(&["config", "set-all", "--plaintext", &account, "--plaintext", &region]).unwrap();
+            templates.sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap()
+        };
+
+        for (account, region, key) in
+            [("999999999999", REGION, "awsAccountId"), ("123456789012", "us-west-2", "awsRegion")]
+        {
+            let output = up(account, region);
+            assert!(!output.ok, "{}", output.all());
+            assert_contains(&output.all(), &[&format!("invalid config: {key} must be")]);
+            assert!(
+                templates.models("AWS::Logs::LogGroup").is_empty() && templates.models("AWS::SQS::Queue").is_empty()
+            );
+        }
+        let output = up("123456789012", REGION);
+        assert!(output.ok, "{}", output.all());
+        assert_eq!(templates.models("AWS::Logs::LogGroup")[0]["RetentionInDays"], 3653);
+    }
 
     #[test]
     fn errors_are_reported_together_and_leave_no_project() {

@@ -4,6 +4,8 @@ mod artifacts;
 mod locations;
 mod python;
 
+use std::collections::HashSet;
+
 use crate::diagnostic::{Diagnostics, Location, error, warning};
 use crate::document::edit::{get_mut, set};
 use crate::document::{Kind, Node};
@@ -11,9 +13,14 @@ use crate::document::{Kind, Node};
 const TRANSFORM: &str = "AWS::Serverless-2016-10-31";
 
 /// Returns the template with its SAM resources expanded, or unchanged if it does not use SAM.
-pub(super) fn expand(mut root: Node, region: Option<&str>, diagnostics: &mut Diagnostics) -> Option<Node> {
+/// Also returns the parameters whose defaults the expansion has used.
+pub(super) fn expand(
+    mut root: Node,
+    region: Option<&str>,
+    diagnostics: &mut Diagnostics,
+) -> Option<(Node, HashSet<String>)> {
     let (sam, other_transforms): (Vec<_>, _) = transforms(&root).into_iter().partition(is_sam);
-    let Some(Node { at, .. }) = sam.first() else { return Some(root) };
+    let Some(Node { at, .. }) = sam.first() else { return Some((root, HashSet::new())) };
     let warnings = artifacts::replace_local(&mut root);
     let mut response = diagnostics.check(python::translate(&root, region, at))?;
 
@@ -25,10 +32,11 @@ pub(super) fn expand(mut root: Node, region: Option<&str>, diagnostics: &mut Dia
         let help = "correct the template, or convert the deployed stack with `--stack NAME`";
         diagnostics.report(error(at, format!("the SAM translator rejects the template: {message}"), help));
     }
+    let fixed: HashSet<_> = strings(&response, "fixed").map(str::to_owned).collect();
     for name in strings(&response, "fixed") {
         diagnostics.report(warning(
             locations::declaration(&root, "Parameters", name).unwrap_or(at),
-            format!("SAM needs the value of `{name}` to expand the template, so parts of the program have its default"),
+            format!("SAM needs the value of `{name}` to expand the template, so the program accepts only its default"),
             "for another value, change the default and convert again",
         ));
     }
@@ -39,7 +47,7 @@ pub(super) fn expand(mut root: Node, region: Option<&str>, diagnostics: &mut Dia
     if !other_transforms.is_empty() {
         set(&mut expanded, "Transform", Kind::List(other_transforms));
     }
-    Some(expanded)
+    Some((expanded, fixed))
 }
 
 fn transforms(root: &Node) -> Vec<Node> {

@@ -126,3 +126,14 @@ fn mutated_templates_convert_or_report_an_error() {
     }
     assert!(converted > 100, "only {converted} mutations reached the translator");
 }
+
+#[test]
+fn repeated_key_is_an_error_unless_it_repeats_the_value_or_overrides_a_merged_one() {
+    let queue =
+        |properties: &str| format!("Resources: {{Jobs: {{Type: 'AWS::SQS::Queue', Properties: {{{properties}}}}}}}");
+    let (program, messages) = convert(queue("DelaySeconds: 1, DelaySeconds: 2"));
+    assert!(program.is_empty());
+    assert_has(&messages, &["error: t.yaml:1:58: the key `DelaySeconds` appears again"]);
+    check(&queue("DelaySeconds: 2, DelaySeconds: 2"), &["delaySeconds = 2"], &["appears again"]);
+    check(&queue("<<: {DelaySeconds: 1}, DelaySeconds: 2"), &["delaySeconds = 2"], &[]);
+}

@@ -142,3 +142,63 @@ fn default_moves_to_the_project_if_an_empty_value_has_a_meaning() {
     assert_eq!(convert("{Type: String, Default: dev}", "prod"), (true, false));
     assert_eq!(convert("{Type: String, Default: ''}", "''"), (true, false));
 }
+
+#[test]
+fn config_for_a_pseudo_parameter_must_match_the_provider() {
+    for (pseudo, key, result, noun) in [
+        ("AccountId", "awsAccountId", "currentAccountId.accountId", "account id"),
+        ("Partition", "awsPartition", "currentPartition.partition", "partition"),
+        ("Region", "awsRegion", "currentRegion.region", "region"),
+        ("URLSuffix", "awsUrlSuffix", "currentUrlSuffix.urlSuffix", "url suffix"),
+    ] {
+        let conditions = format!("Conditions: {{IsProd: !Equals [!Ref 'AWS::{pseudo}', x]}}");
+        let test = format!("{key}IsValid = {key} == {result} ? true");
+        let note = format!("invalid config: {key} must be the {noun} that this stack deploys to");
+        check(
+            &queue("{Type: String}", &conditions, "QueueName: !If [IsProd, !Ref Env, b]"),
+            &[&test, &note],
+            &["needs"],
+        );
+
+        let in_property = queue("{Type: String}", "", &format!("QueueName: !Sub '${{Env}}${{AWS::{pseudo}}}'"));
+        assert!(!check(&in_property, &[result], &[]).contains("notImplemented"));
+    }
+}
+
+/// Returns the project of a parent with the nested stack `Child`, which also has `properties`.
+fn nested(child: &str, properties: &str, options: &Options) -> Project {
+    let mut diagnostics = Diagnostics::default();
+    let parent = format!(
+        "Resources: {{Child: {{Type: 'AWS::CloudFormation::Stack', Properties: {{TemplateURL: c, {properties}}}}}}}"
+    );
+    let mut parent = stack("p.yaml", parent.as_bytes(), &mut diagnostics);
+    parent.nested.insert("Child".to_owned(), stack("c.yaml", child.as_bytes(), &mut diagnostics));
+    let project = translate(&parent, options, &mut diagnostics);
+    assert!(!diagnostics.has_errors());
+    project
+}
+
+#[test]
+fn program_checks_the_region_for_its_components() {
+    let conditions = "Conditions: {IsProd: !Equals [!Ref 'AWS::Region', x]}";
+    let project = nested(&queue("{Type: String, Default: a}", conditions, CHOICE), "", &Options::default());
+    assert_has(&project["main.pp"], &["awsRegion == currentRegion.region ? true"]);
+    assert!(!project["child-component/main.pp"].contains("notImplemented"));
+}
+
+#[test]
+fn setup_and_stack_tags_that_would_be_lost_stop_a_new_program_but_not_an_adopted_one() {
+    let plain = "Resources: {Web: {Type: 'AWS::EC2::Instance'}}";
+    let with_init = plain.replace("Instance'", "Instance', Metadata: {'AWS::CloudFormation::Init': {config: {}}}");
+    let tags = "Tags: [{Key: team, Value: shop}]";
+
+    let new = nested(&with_init, tags, &Options::default());
+    assert_has(&new["main.pp"], &["stackTags = notImplemented(", "dependsOn = [stackTags]"]);
+    assert_has(&new["child-component/main.pp"], &["cfnInit = notImplemented(", "dependsOn = [cfnInit]"]);
+
+    let running = Options { running: Some(super::super::RunningStack::default()), ..Options::default() };
+    let harmless = "TimeoutInMinutes: 5, Tags: [{Key: 'lambda:createdBy', Value: SAM}]";
+    for project in [nested(&with_init, tags, &running), nested(plain, harmless, &Options::default())] {
+        assert!(project.values().all(|text| !text.contains("notImplemented")), "{project:?}");
+    }
+}

@@ -139,7 +139,7 @@ Resources:
     Type: AWS::SQS::Queue
     CreationPolicy: {}
     Properties:
-      QueueName: a
+      QueueName: !Ref Handle
       QueueName: !Ref Handle
       DelaySecond: 5
       FifoQueue: [true]

@@ -93,6 +93,8 @@ fn what_the_program_lacks_is_reported_at_its_line() {
         &["TODO_UPLOAD", "arn:aws-cn:iam::aws:policy/", "component \"local\" ", "${greeting}.example"],
     );
     assert!(!program.contains("cn-north-1"), "{program}");
+    assert_contains(&program, &["invalid config: alias must be live, for which the SAM template was expanded"]);
+    assert!(!program.contains("greeting must be"), "{program}");
 }
 
 #[test]
