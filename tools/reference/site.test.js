@@ -105,7 +105,8 @@ describe("in Chromium", () => {
       await page.goto(`index.html?${new URLSearchParams({ q: query })}`);
       assert.equal(await firstHit(page).innerText(), title, query);
     }
-    assert.match(await page.locator(".pagefind-ui__result-excerpt").first().innerText(), /<img/);
+    const excerpt = await page.locator(".pagefind-ui__result-excerpt").first().innerText();
+    assert.ok(excerpt.startsWith(markup), excerpt);
   });
 
   test("a hit opens its nested type, and going back shows the results again", async () => {

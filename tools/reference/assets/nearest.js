@@ -7,7 +7,7 @@ const EXCERPT_WORDS = 30;
  * @typedef {object} Hit
  * @property {string} url
  * @property {{ title: string }} meta
- * @property {string} content the text of the page, with `<` and `>` escaped
+ * @property {string} content the plain text of the page
  * @property {string} excerpt HTML
  * @property {number[]} locations the indices of the words that match
  * @property {{ id: string, location: number }[]} anchors
@@ -41,7 +41,8 @@ export function narrow(hit, query) {
   if (!id) return hit;
 
   const matches = new Set(hit.locations);
-  const marked = content.slice(start, end).map((word, at) => (matches.has(start + at) ? `<mark>${word}</mark>` : word));
+  const escaped = content.slice(start, end).map((word) => word.replaceAll("&", "&amp;").replaceAll("<", "&lt;"));
+  const marked = escaped.map((word, at) => (matches.has(start + at) ? `<mark>${word}</mark>` : word));
   const from = Math.max(0, marked.findIndex((word) => word.startsWith("<mark>")) - EXCERPT_WORDS / 2);
   const excerpt = marked.slice(from, from + EXCERPT_WORDS).join(" ");
   return { ...hit, url: `${hit.url}#${id}`, meta: { title: `${hit.meta.title} › ${id}` }, excerpt };
