@@ -48,7 +48,7 @@ fn no_description_has_a_known_kind_of_defect() {
         ("nonsense from a name", "The name of the display.", "", ""),
         ("a lookup that creates", "reate", "^/functions/[^/]+$", r"(?m)^Creates?\b|\bcreates\b"),
         ("an output that creates", "Create", "^/functions/[^/]+/outputs/", "^Creates? "),
-        ("an argument that creates", "creat", "^/functions/[^/]+/inputs/", r"(to|be|being|are|'re) creat(e|ed|ing)\b"),
+        ("an argument that creates", "creat", "^/functions/[^/]+/inputs/", r"to create|\bbe(ing)? created|re creating"),
         ("a lookup with the notes of a resource", "In Pulumi", "^/functions/", ""),
         ("an argument that does more than select", "If you don't specify", "^/functions/[^/]+/inputs/", ""),
     ] {
