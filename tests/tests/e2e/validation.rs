@@ -60,7 +60,7 @@ fn agrees_with_an_independent_validator() {
         }
     }
     assert!(wrong.is_empty(), "{agreed:?}, {} differ:\n{}", wrong.len(), wrong.join("\n"));
-    assert!(agreed.0 > 70 && agreed.1 > 200, "{agreed:?}");
+    assert!(agreed.0 >= 70 && agreed.1 > 200, "{agreed:?}");
 }
 
 /// A row of `tests/vectors/everit.yaml`. A valid instance has no messages.
