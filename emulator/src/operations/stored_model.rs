@@ -26,7 +26,9 @@ pub(crate) fn prepare(
     let recorded = core.options.profile.model_facts.as_ref().and_then(|facts| facts.for_type(&resource.name));
     let (rewrites, unordered) = recorded.map(|known| (&*known.rewrites, &*known.unordered)).unwrap_or_default();
     let transform_scope = TransformScope { seed: core.options.seed, scope };
-    let validator = Validator::new(resource, &core.patterns);
+    // A default must not break one of cfn-lint's conditions, unless the request has done so.
+    let strict = Validator::new(resource, &core.patterns);
+    let validator = if strict.model(model).is_ok() { strict } else { Validator::of_requests(resource, &core.patterns) };
     let normalizer = normalize::Normalizer {
         resource,
         validator: &validator,

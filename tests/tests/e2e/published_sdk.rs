@@ -118,10 +118,11 @@ async fn snake_case_keys_are_translated_only_where_a_union_declares_them() {
     let (_cloud, provider) = Provider::on_emulator(json!({"strictValidation": true})).await;
     let queue = provider.resource("sqs:Queue");
     let python = json!({"dead_letter_target_arn": QUEUE_ARN, "max_receive_count": 3});
-    let inputs = json!({"redrivePolicy": python, "redriveAllowPolicy": python});
+    let free_form = json!({"redrivePermission": "allowAll", "max_receive_count": 3});
+    let inputs = json!({"redrivePolicy": python, "redriveAllowPolicy": free_form});
     let checked = queue.check(&json!({}), &inputs).await.unwrap();
     assert_eq!(checked["redrivePolicy"], json!({"deadLetterTargetArn": QUEUE_ARN, "maxReceiveCount": 3}));
-    assert_eq!(checked["redriveAllowPolicy"], python);
+    assert_eq!(checked["redriveAllowPolicy"], free_form);
 }
 
 #[tokio::test]

@@ -221,7 +221,8 @@ async fn filled_in_capacity_does_not_block_an_update() {
 async fn a_removed_input_that_stays_is_reported() {
     let mut account = Account::start().await;
     let mut queue = account.deploy("sqs:Queue", json!({"sqsManagedSseEnabled": false})).await;
-    let policy = json!({"Version": "2012-10-17", "Statement": []});
+    let trust = json!({"Effect": "Allow", "Principal": {"Service": "ec2.amazonaws.com"}, "Action": "sts:AssumeRole"});
+    let policy = json!({"Version": "2012-10-17", "Statement": [trust]});
     let mut role =
         account.deploy("iam:Role", json!({"assumeRolePolicyDocument": policy, "maxSessionDuration": 43200})).await;
     assert_eq!(account.warnings(), "");
