@@ -26,8 +26,8 @@ pub const ALL: &[ExpectedFailure] = &[
     ExpectedFailure {
         types: &["AWS::ElasticLoadBalancingV2::TargetGroup"],
         step: Step::Update,
-        message: "subschema matches",
-        reason: "a default that the emulator filled in excludes the new inputs, and a patch preserves defaults",
+        message: "the cloud has targetGroupAttributes",
+        reason: "without a protocol, the emulator adds the default attributes in a create but not in an update",
     },
     ExpectedFailure {
         types: &["AWS::CloudFront::KeyValueStore"],
@@ -36,7 +36,7 @@ pub const ALL: &[ExpectedFailure] = &[
         reason: "the edit changes importSource, which the handler accepts only in a create",
     },
     ExpectedFailure {
-        types: &["AWS::EC2::Volume", "AWS::RDS::DBCluster", "AWS::RDS::DBInstance"],
+        types: &["AWS::RDS::DBCluster", "AWS::RDS::DBInstance"],
         step: Step::Adopt,
         message: "kmsKeyId",
         reason: "a KMS alias cannot be matched to the key that the service returns",
