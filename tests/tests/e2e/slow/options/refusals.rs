@@ -12,7 +12,7 @@ fn preview_names_the_equivalent_of_a_type_that_lacks_a_handler() {
     type: aws-native:sns:TopicPolicy
     properties:
       topics: ['arn:aws:sns:eu-west-1:123456789012:first']
-      policyDocument: { Version: '2012-10-17', Statement: [] }
+      policyDocument: { Statement: [{ Effect: Allow, Principal: '*', Action: 'sns:Publish', Resource: '*' }] }
 ",
     );
     sandbox.configure("aws-native:strictValidation", "true", false).unwrap();
