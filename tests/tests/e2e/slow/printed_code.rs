@@ -41,7 +41,11 @@ fn import(sandbox: &Sandbox, cloud: &Cloud, types: &[&str], file: &str) -> (Stri
         let resource = generated::resource_by_cfn(cfn_type).unwrap();
         let request = json!({"type": cfn_type, "size": "maximal"});
         let mut response = agent.post(format!("{}/_emu/generate", cloud.url())).send_json(request).unwrap();
-        let generated: Json = response.body_mut().read_json().unwrap();
+        let mut generated: Json = response.body_mut().read_json().unwrap();
+        // The schema allows any string here, and the published SDK only the members of its enum.
+        if let Some(mode) = generated.pointer_mut("/desiredState/Replicas/0/GlobalTableSettingsReplicationMode") {
+            *mode = json!("ENABLED");
+        }
         let id = cloud.create_resource(REGION, cfn_type, &generated["desiredState"]).unwrap();
         let name = cfn_type.replace("::", "");
         resources.push(json!({"type": resource.token(), "name": name, "id": id, "version": "1.84.0"}));

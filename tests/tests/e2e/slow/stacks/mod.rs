@@ -178,7 +178,9 @@ fn function(mut properties: Json) -> Json {
 }
 
 fn role(mut properties: Json) -> Json {
-    properties["assumeRolePolicyDocument"] = json!({"Version": "2012-10-17", "Statement": []});
+    let trust =
+        json!({"Effect": "Allow", "Principal": {"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"});
+    properties["assumeRolePolicyDocument"] = json!({"Version": "2012-10-17", "Statement": [trust]});
     resource("iam:Role", properties)
 }
 

@@ -74,7 +74,9 @@ fn run_after_a_denied_update_keeps_a_manual_change() {
 
 #[test]
 fn resource_that_was_deleted_with_another_causes_no_warning() {
-    let policy = json!({"roleName": "${role.roleName}", "policyDocument": {"Version": "2012-10-17", "Statement": []}});
+    let statement = json!({"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"});
+    let document = json!({"Version": "2012-10-17", "Statement": [statement]});
+    let policy = json!({"roleName": "${role.roleName}", "policyDocument": document});
     let resources = json!({
         "role": role(json!({})),
         "policy": with_options(resource("iam:RolePolicy", policy), json!({"deletedWith": "${role}"})),
