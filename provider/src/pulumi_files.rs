@@ -17,7 +17,7 @@ const WRONG_TYPE: &str = "a value has the wrong type";
 pub(crate) enum ReadError {
     #[error("failed to read {0}: {1}")]
     Io(PathBuf, io::Error),
-    #[error("{path}:{line}:{column}: {reason}; correct the file there")]
+    #[error("{path}:{line}:{column}: {reason}; correct the file there, or quote the value")]
     Invalid { path: PathBuf, line: u64, column: u64, reason: String },
 }
 

@@ -78,7 +78,7 @@ enum Command {
         #[arg(long = "as", value_name = "VERSION", value_parser = parse_version)]
         versions: Vec<Version>,
     },
-    /// Name the resources that need a step, and check the plugin, the CLI's version, lock, credentials, account, region and endpoint
+    /// List the resources that need your attention, and check the plugin, the CLI's version, lock, credentials, account, region and endpoint
     ///
     /// It changes nothing. It reads the state and the settings of the selected stack, but not the arguments of explicit
     /// providers. If every resource has an explicit provider, a missing region is no failure, and the checks of AWS are
