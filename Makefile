@@ -109,9 +109,7 @@ demo-package demo-convert demo-discover demo-ubx demo-lumi: pulumi generate
 	@$(TARGET)/debug/services $@
 
 .PHONY: provider
-provider: ## Build only the plugin into bin/
-	@echo "[1/2] Building the generator and generating the package"
-	@$(MAKE) provider-generate
+provider: provider-generate ## Build only the plugin into bin/
 	@echo "[2/2] Building the plugin, which takes several minutes the first time"
 	$(CARGO) build --profile provider $(SHIPPED) --bin $(PLUGIN)
 	@$(call copy_to_bin,provider,$(PLUGIN))
@@ -213,6 +211,7 @@ generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [STACK=FILE] [SOURC
 # The prefix names a Cargo profile, so that the generator shares its dependencies with the programs that are built next.
 generate release-generate provider-generate:
 	@$(if $(STACK_FILE),test -f "$(STACK_FILE)" || { echo "$(CURDIR) has no file $(STACK_FILE); give STACK its absolute path" >&2; exit 1; })
+	@$(if $(filter provider-generate,$@),echo "[1/2] Building the generator and generating the package")
 	@$(CARGO) fetch --quiet --target host-tuple
 	@$(if $(GENERATOR_PROFILE),$(CARGO) build $(QUIET) $(SHIPPED) --profile $(GENERATOR_PROFILE),$(BUILD)) --bin pulumi-gen-aws-native
 	@$(GENERATOR) generate $(GENERATE_FLAGS)

@@ -200,6 +200,11 @@ class Make(InFolder):
                 self.assertEqual((self.work / "bin" / program).read_text(), "new")
                 self.assertEqual(running.read(), "old")
 
+    def test_build_of_the_plugin_names_its_steps_in_a_pipe(self) -> None:
+        printed = self.execute("make", "-n", "-f", SCRIPTS.parent / "Makefile", "provider")
+        self.assertRegex(printed, r'(?s)echo "\[1/2\].*--bin pulumi-gen-aws-native.*echo "\[2/2\].*--profile provider')
+        self.assertNotIn("[1/2]", self.execute("make", "-n", "-f", SCRIPTS.parent / "Makefile", "generate"))
+
     def test_failed_command_fails_its_target_and_hides_no_other(self) -> None:
         stand_in = '#!/bin/sh\necho "${0##*/} $*" >>calls\n[ "$(wc -l <calls)" != "$FAILING" ]\n'
         for program in ("path/cargo", "path/python3", "target/replay/bin/python", "scripts/lint.sh"):

@@ -317,7 +317,8 @@ def quotes_schema(it: Difference, type_: ResourceType) -> bool:
     if pattern := re.search(r"match the pattern (.*?)(…| or |; alternatively, |$)", it.ours, re.DOTALL):
         return json.dumps(pattern[1], ensure_ascii=False)[1:-1] in type_.schema_text
     quoted = re.search(
-        r"(?:allows|value must be|allowed values:|(?:exactly|at least) one of) (.*?)(, but |; alternatively, |$)", it.ours
+        r"(?:allows|value must be|allowed values:|(?:exactly|at least) one of) (.*?)(, but |; alternatively, |$)",
+        it.ours,
     )
     filler = {
         "to",

@@ -330,10 +330,10 @@ Resources:
     Properties: {RoleArn: 'arn:aws:iam::123456789012:role/app', Definition: {StartAt: Done, States: {Done: {Type: Succeed}}}}
   Queue:
     Type: AWS::SQS::Queue
-    Properties: {DelaySeconds: '5', RedrivePolicy: {maxReceiveCount: '3', deadLetterTargetArn: arn}}";
+    Properties: {DelaySeconds: '5', RedrivePolicy: {maxReceiveCount: '3', deadLetterTargetArn: 'arn:aws:sqs:dead'}}";
     let route = json!({"ApiId": "api", "RouteKey": "$connect", "RequestParameters": {"route.request.header.x": {"Required": true}}});
     let definition = "{\n \"States\": {\"Done\": {\"Type\": \"Succeed\"}},\n \"StartAt\": \"Done\"\n}";
-    let redrive = json!({"maxReceiveCount": 3, "deadLetterTargetArn": "arn"});
+    let redrive = json!({"maxReceiveCount": 3, "deadLetterTargetArn": "arn:aws:sqs:dead"});
     let models = [
         ("Route", "AWS::ApiGatewayV2::Route", route),
         ("Flow", "AWS::StepFunctions::StateMachine", json!({"RoleArn": ROLE, "DefinitionString": definition})),
