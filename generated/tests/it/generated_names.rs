@@ -52,6 +52,7 @@ const REVIEWED: &[(NameForm, &[&str])] = &[
         NameForm { lower_case: false, separator: Separator::Dash },
         &[
             "AWS::EC2::PrefixList",
+            "AWS::EC2::SecurityGroup",
             "AWS::GameLift::Location",
             "AWS::RDS::DBProxy",
             "AWS::RDS::DBProxyEndpoint",

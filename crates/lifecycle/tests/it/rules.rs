@@ -33,7 +33,7 @@ fn schema_violations_match_the_vectors() {
         // Strict mode reports the same messages as failures.
         let strict = checked(token, news, &Settings { strict: true, ..Settings::default() });
         let reasons: Vec<_> = strict.failures.into_iter().map(|failure| failure.reason).collect();
-        assert_eq!(reasons.join(" | "), expected, "{row}");
+        assert_eq!(reasons, response.warnings, "{row}");
         assert!(strict.warnings.is_empty());
         count += 1;
     }

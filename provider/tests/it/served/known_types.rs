@@ -111,7 +111,7 @@ async fn an_import_keeps_one_property_of_each_exclusive_group() {
             group(json!({ "launchTemplateName": "web", "version": "1" })),
         ),
     ] {
-        let mut served = Served::new(token, "id").await;
+        let mut served = Served::new(token, if token == "ecs:Service" { "id|cluster" } else { "id" }).await;
         served.read(&live).await;
         assert_eq!(served.inputs(), imported);
         for program in [&imported, &other] {
