@@ -110,7 +110,7 @@ fn starts_with_consonant(word: &str) -> bool {
         }
 }
 
-/// Cuts the title in "[Policies and permissions in](URL) in the *User Guide*". The guide has lost the same name, and
+/// Cuts the title in `[Policies and permissions in](URL) in the *User Guide*`. The guide has lost the same name, and
 /// the plural tells such a title from "Signing in".
 fn without_dangling_prepositions(prose: &str) -> String {
     let mut out = String::with_capacity(prose.len());
