@@ -29,7 +29,7 @@ async fn instances_are_counted_over_all_loops() {
 #[tokio::test]
 async fn unknown_instances_are_explained_even_after_too_many_warnings() {
     let host = Host::start(true, &[]).await;
-    let noise: String = (0..60).map(|index| format!("  v{index}: {{fn::nope: 1}}\n")).collect();
+    let noise: String = (0..60).map(|index| format!("  v{index}: {{Fn::Nope: 1}}\n")).collect();
     let resources = "resources:
   box: {type: 'store:Box'}
   rest: {fn::pulumi:for: {in: '${box.size}', as: i, resource: {type: 'store:Box'}}}";
