@@ -16,9 +16,6 @@ const MAX_REPORTED: usize = 50;
 /// The maximum number of alternatives that a hint lists.
 const MAX_LISTED: usize = 8;
 
-/// The start of a hint that names a similar candidate.
-const SUGGESTION: &str = "did you mean ";
-
 pub(crate) type Result<T, E = Diagnostic> = std::result::Result<T, E>;
 
 /// A byte range in a [`Source`].
@@ -62,10 +59,18 @@ pub(crate) struct Diagnostic {
     pub span: Option<Span>,
     pub message: String,
     pub help: Option<String>,
+    /// [`Self::suggest`] has found a close candidate, so the name is probably misspelled.
+    pub is_misspelled: bool,
 }
 
 pub(crate) fn error(span: impl Into<Option<Span>>, message: impl Into<String>) -> Diagnostic {
-    Diagnostic { severity: Severity::Error, span: span.into(), message: message.into(), help: None }
+    Diagnostic {
+        severity: Severity::Error,
+        span: span.into(),
+        message: message.into(),
+        help: None,
+        is_misspelled: false,
+    }
 }
 
 pub(crate) fn warning(span: impl Into<Option<Span>>, message: impl Into<String>) -> Diagnostic {
@@ -90,7 +95,7 @@ impl Diagnostic {
     pub fn suggest<'a>(self, name: &str, candidates: impl IntoIterator<Item = &'a str>) -> Self {
         let candidates: Vec<_> = candidates.into_iter().collect();
         if let Some(closest) = package_schema::closest(name, candidates.iter().copied()) {
-            return self.help(format!("{SUGGESTION}`{closest}`?"));
+            return Self { is_misspelled: true, ..self.help(format!("did you mean `{closest}`?")) };
         }
         if self.help.is_some() || candidates.is_empty() {
             return self;
@@ -100,14 +105,9 @@ impl Diagnostic {
         self.help(format!("expected one of `{}`{more}", listed.join("`, `")))
     }
 
-    /// Whether [`Self::suggest`] has found a close candidate, so that the name is probably misspelled.
-    pub fn has_suggestion(&self) -> bool {
-        self.help.as_ref().is_some_and(|help| help.starts_with(SUGGESTION))
-    }
-
     /// Makes this an error if it has a suggestion, and otherwise gives it the severity `otherwise`.
     pub fn error_if_misspelled(self, otherwise: Severity) -> Self {
-        let severity = if self.has_suggestion() { Severity::Error } else { otherwise };
+        let severity = if self.is_misspelled { Severity::Error } else { otherwise };
         self.with_severity(severity)
     }
 }

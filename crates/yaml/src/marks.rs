@@ -12,6 +12,9 @@ pub(crate) const UNKNOWN: Value = Value::Unknown(Unknown::String);
 /// An [`Output`] has one list of URNs, so those of [`Marks::ordering`] get this prefix. It never reaches the engine.
 const ORDERING_PREFIX: &str = "after ";
 
+/// Likewise for [`Marks::wrong_text`].
+const WRONG_TEXT_PREFIX: &str = "wrong ";
+
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Marks {
     pub secret: bool,
@@ -29,6 +32,8 @@ pub(crate) struct Marks {
     pub ordering: BTreeSet<String>,
     /// On a field of an object, the URNs that its key derives from. They are dependencies of the object as a whole.
     pub key: BTreeSet<String>,
+    /// The value derives from text that is known to be wrong, such as `<nil>`. This is the index of that finding.
+    pub wrong_text: Option<usize>,
 }
 
 impl Marks {
@@ -36,6 +41,7 @@ impl Marks {
         self.secret |= other.secret;
         self.unknown |= other.unknown;
         self.typed |= other.typed;
+        self.wrong_text = self.wrong_text.or(other.wrong_text);
         self.dependencies.extend(other.dependencies.iter().chain(&other.key).cloned());
         self.ordering.extend(other.ordering.iter().cloned());
     }
@@ -43,7 +49,7 @@ impl Marks {
     /// Returns the marks of a value that decides which items exist, or which one is taken.
     pub fn deciding(mut self) -> Self {
         self.ordering.append(&mut self.dependencies);
-        self
+        Self { wrong_text: None, ..self }
     }
 
     /// Returns every resource that must exist before the value does.
@@ -62,10 +68,13 @@ impl Marks {
                 self.secret |= output.secret;
                 self.typed = true;
                 for urn in &output.dependencies {
-                    match urn.strip_prefix(ORDERING_PREFIX) {
-                        Some(urn) => self.ordering.insert(urn.to_owned()),
-                        None => self.dependencies.insert(urn.clone()),
-                    };
+                    if let Some(urn) = urn.strip_prefix(ORDERING_PREFIX) {
+                        self.ordering.insert(urn.to_owned());
+                    } else if let Some(index) = urn.strip_prefix(WRONG_TEXT_PREFIX) {
+                        self.wrong_text = index.parse().ok();
+                    } else {
+                        self.dependencies.insert(urn.clone());
+                    }
                 }
                 self.peel(output.value.as_ref().unwrap_or(const { &UNKNOWN }))
             }
@@ -90,7 +99,9 @@ impl Marks {
         let value = Some(value).filter(|value| !self.unknown && !matches!(value, Value::Unknown(_)));
         if self.typed || self.resources().next().is_some() {
             let ordering = self.ordering.iter().map(|urn| format!("{ORDERING_PREFIX}{urn}"));
-            let dependencies = self.dependencies.into_iter().chain(self.key).chain(ordering).collect();
+            let wrong_text = self.wrong_text.map(|index| format!("{WRONG_TEXT_PREFIX}{index}"));
+            let dependencies =
+                self.dependencies.into_iter().chain(self.key).chain(ordering).chain(wrong_text).collect();
             return Value::Output(Box::new(Output { value, secret: self.secret, dependencies }));
         }
         let value = value.unwrap_or(UNKNOWN);

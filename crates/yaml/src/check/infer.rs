@@ -140,7 +140,7 @@ impl<'a> Checker<'a> {
     }
 
     pub(super) fn report_access(&self, problem: Diagnostic, is_lenient: bool) {
-        let is_lenient = is_lenient && (self.settings.lenient_types || !problem.has_suggestion());
+        let is_lenient = is_lenient && (self.settings.lenient_types || !problem.is_misspelled);
         let severity = if is_lenient || self.in_attempt { Severity::Warning } else { Severity::Error };
         self.diagnostics.report(problem.with_severity(severity));
     }

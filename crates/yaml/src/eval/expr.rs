@@ -103,17 +103,19 @@ impl Evaluator<'_> {
         }
 
         let text = format::text(Operand::new(&value, span), self.ctx.deployment.settings)?;
-        self.check_spelling(&shared, &text, span)?;
+        self.check_spelling(&shared, &text, span, marks)?;
 
-        let (severity, help) = match value {
-            Value::Null => (self.wrong_text_severity(), "its text is `<nil>`; check that the value is set"),
-            Value::Array(_) | Value::Object(_) => {
-                (Severity::Warning, "use `fn::toJSON` or `fn::join` to choose a format")
+        let inserted = || error(span, format!("{} is inserted into a string", describe(&value)));
+        match value {
+            Value::Null => {
+                self.note_wrong_text(inserted().help("its text is `<nil>`; check that the value is set"), marks)?;
             }
-            _ => return Ok(text),
-        };
-        let inserted = error(span, format!("{} is inserted into a string", describe(&value)));
-        self.raise(inserted.with_severity(severity).help(help))?;
+            Value::Array(_) | Value::Object(_) => {
+                let help = "use `fn::toJSON` or `fn::join` to choose a format";
+                self.raise(inserted().with_severity(Severity::Warning).help(help))?;
+            }
+            _ => {}
+        }
         Ok(text)
     }
 }

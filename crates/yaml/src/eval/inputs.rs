@@ -51,7 +51,7 @@ pub(super) fn lower(value: &Value, tracking: Tracking, found: &mut Marks) -> Val
             found.dependencies.insert(reference.urn.clone());
         }
     }
-    Marks { typed: false, ..marks }.apply(lowered)
+    Marks { typed: false, wrong_text: None, ..marks }.apply(lowered)
 }
 
 impl Evaluator<'_> {

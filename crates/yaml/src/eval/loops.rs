@@ -51,6 +51,7 @@ impl<'a> Evaluator<'a> {
             let mut key_marks = Marks::default();
             let name = self.key_text(&name, key.span, &mut key_marks)?;
             let key_dependencies = name.is_some().then(|| std::mem::take(&mut key_marks.dependencies));
+            marks.wrong_text = marks.wrong_text.or(key_marks.wrong_text);
             marks.merge(&key_marks.deciding());
             let Some((name, key_dependencies)) = name.zip(key_dependencies) else { continue };
 

@@ -12,7 +12,7 @@ use super::effects::{Failure, Outcome};
 use super::shared::{Kind, Shared};
 use super::state::ResourceState;
 use super::{Evaluator, access};
-use crate::ast::{Access, Accessor, Step};
+use crate::ast::{Access, Accessor, ExprKind, Operator, Step};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Span, error, warning};
 use crate::graph::Binding;
 use crate::marks::Marks;
@@ -25,7 +25,11 @@ const MIN_MISSPELLED_CHARACTERS: usize = 3;
 /// The findings by place. An inner loop runs many times and one item with the field suffices, so an error waits for the
 /// end of the outermost comprehension, and a warning for the end of the run.
 #[derive(Default)]
-pub(super) struct MissingKeys(RefCell<BTreeMap<Span, Option<Absence>>>);
+pub(super) struct MissingKeys {
+    absences: RefCell<BTreeMap<Span, Option<Absence>>>,
+    /// For each place, the similar fields of single items that have turned out to be fields in their own right.
+    distinct: RefCell<BTreeSet<(Span, String)>>,
+}
 
 struct Absence {
     /// The last collection whose items all lack the field.
@@ -35,14 +39,14 @@ struct Absence {
 
 impl MissingKeys {
     pub fn report(&self, diagnostics: &Diagnostics) {
-        self.0.take().into_values().flatten().for_each(|absence| diagnostics.report_always(absence.problem));
+        self.absences.take().into_values().flatten().for_each(|absence| diagnostics.report_always(absence.problem));
     }
 }
 
 impl<'a> Evaluator<'a> {
     pub(super) fn note_found(&self, access: &Access, step: &Step) {
         if access.is_local {
-            self.registry.missing_keys.0.borrow_mut().insert(step.span, None);
+            self.registry.missing_keys.absences.borrow_mut().insert(step.span, None);
         }
     }
 
@@ -58,7 +62,8 @@ impl<'a> Evaluator<'a> {
         let (Kind::Object(fields), Accessor::Key(key)) = (receiver.kind(), &step.accessor) else { return Ok(()) };
 
         if let Some(collection) = self.collection_of(&access.root.text).filter(|_| access.is_local) {
-            let mut known = self.registry.missing_keys.0.borrow_mut();
+            self.reject_misspelled_item(key, fields, step.span, marks)?;
+            let mut known = self.registry.missing_keys.absences.borrow_mut();
             if known.get(&step.span).is_none_or(|it| it.as_ref().is_some_and(|it| !it.searched.is_same(collection))) {
                 let mut marks = marks.clone();
                 let keys = keys_of_items(collection, &access.steps[..position], &mut marks);
@@ -73,7 +78,7 @@ impl<'a> Evaluator<'a> {
             let has_instances =
                 (position == 0 && self.is_repeated(access)) || fields.values().next().is_some_and(is_resource);
             // Any other object may simply lack an optional field, so only a likely misspelling is reported.
-            self.registry.missing_keys.0.borrow_mut().entry(step.span).or_insert_with(|| {
+            self.registry.missing_keys.absences.borrow_mut().entry(step.span).or_insert_with(|| {
                 let message = match has_instances {
                     true => format!("no instance has the key `{key}`"),
                     false => package_schema::closest(key, fields.keys().map(String::as_str))
@@ -89,9 +94,36 @@ impl<'a> Evaluator<'a> {
         Ok(())
     }
 
+    /// Fails if an item lacks `key`, which others have, and has a misspelling of it in its place: a similar field that
+    /// nothing reads, and that no item has beside `key`. The fields of a resource's outputs are not typed by hand.
+    fn reject_misspelled_item(
+        &self,
+        key: &str,
+        fields: &BTreeMap<String, Shared>,
+        span: Span,
+        marks: &Marks,
+    ) -> Outcome<()> {
+        let unread = fields.keys().map(String::as_str).filter(|field| !self.keys_read().contains(field));
+        let Some(similar) = package_schema::closest(key, unread) else { return Ok(()) };
+        let is_suspect = marks.dependencies.is_empty() && self.is_misspelling(key, similar, marks);
+        if !is_suspect || !self.registry.missing_keys.distinct.borrow_mut().insert((span, similar.to_owned())) {
+            return Ok(());
+        }
+
+        let is_anywhere = |keys: &[&str]| self.collections().any(|collection| has_object_with(collection, keys));
+        if !is_anywhere(&[key]) || is_anywhere(&[key, similar]) {
+            return Ok(());
+        }
+        // The run ends, and each instance of a component must fail alike.
+        self.registry.missing_keys.distinct.borrow_mut().remove(&(span, similar.to_owned()));
+        let similar = if marks.secret { "a similar one".to_owned() } else { format!("`{similar}`") };
+        let misspelled = error(span, format!("an item of the loop lacks the field `{key}`, but has {similar}"));
+        Err(Failure::Fatal(misspelled.help(format!("correct the item's field; or, {OPTIONAL}"))))
+    }
+
     /// Fails if the access at `span` has only ever missed its key, and that looks misspelled.
     pub(super) fn reject_misspelled(&self, span: Span) -> Outcome<()> {
-        match self.registry.missing_keys.0.borrow().get(&span) {
+        match self.registry.missing_keys.absences.borrow().get(&span) {
             Some(Some(Absence { problem, .. })) if problem.severity == Severity::Error => {
                 Err(Failure::Fatal(problem.clone()))
             }
@@ -138,6 +170,12 @@ impl<'a> Evaluator<'a> {
             let mut keys = HashSet::new();
             for declaration in &self.ctx.graph.body.declarations {
                 declaration.walk(&mut |expr| {
+                    if let ExprKind::Operation(Operator::Index | Operator::Lookup, arguments) = &expr.kind {
+                        keys.extend(arguments.iter().filter_map(|argument| match &argument.kind {
+                            ExprKind::Literal(literal) => literal.as_str(),
+                            _ => None,
+                        }));
+                    }
                     for step in expr.accesses().into_iter().flat_map(|access| &access.steps) {
                         if let Accessor::Key(key) = &step.accessor {
                             keys.insert(key.as_str());
@@ -170,6 +208,17 @@ impl<'a> Evaluator<'a> {
             let help = "for an exact preview, set the property, or use the value that sets it in place of the output";
             self.ctx.diagnostics.report(warning(span, message).help(help));
         }
+    }
+}
+
+/// Whether an object at any depth of `value` has all of `keys`.
+fn has_object_with(value: &Shared, keys: &[&str]) -> bool {
+    match value.unmarked().structured().kind() {
+        Kind::List(items) => items.iter().any(|item| has_object_with(item, keys)),
+        Kind::Object(fields) => {
+            keys.iter().all(|key| fields.contains_key(*key)) || fields.values().any(|it| has_object_with(it, keys))
+        }
+        Kind::Leaf(_) | Kind::Marked(..) => false,
     }
 }
 

@@ -37,6 +37,7 @@ mod shared;
 mod size;
 mod state;
 mod strings;
+mod wrong_text;
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -157,6 +158,7 @@ struct Registry {
     is_extended: bool,
     package_refs: HashMap<Descriptor, String>,
     missing_keys: missing::MissingKeys,
+    wrong_texts: wrong_text::WrongTexts,
     /// The number of resources that loops and local components have started.
     instances: Cell<usize>,
     /// Resources by URN.

@@ -29,6 +29,9 @@ impl Evaluator<'_> {
             }
             has_provider |= *name == OptionName::Provider;
             let copy = self.read_as(&value, &signatures::option(*name), expr.span);
+            if self.scope.is_deployed {
+                self.reject_wrong_value(&copy)?;
+            }
             self.set_option(&mut options, *name, &copy, expr.span).map_err(|cause| match value.is_missing() {
                 true => cause.help("this value does not exist; to omit the option then, select `null` with `fn::pulumi:lookup` or `fn::pulumi:if`"),
                 false => cause,

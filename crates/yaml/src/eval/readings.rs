@@ -12,6 +12,7 @@ use super::effects::Outcome;
 use super::shared::{Kind, OtherReading, Shared};
 use crate::config::Inputs;
 use crate::diagnostic::{Span, error, warning};
+use crate::marks::Marks;
 use crate::packages::types::Ty;
 
 /// Returns the inputs by their local name.
@@ -87,14 +88,14 @@ impl Evaluator<'_> {
     }
 
     /// Reports a guessed number or boolean that is inserted into a string with another spelling, such as 1.3 for `1.30`.
-    pub(super) fn check_spelling(&self, value: &Shared, inserted: &str, span: Span) -> Outcome<()> {
+    pub(super) fn check_spelling(&self, value: &Shared, inserted: &str, span: Span, marks: &mut Marks) -> Outcome<()> {
         if let Some(other) = value.other_reading()
             && matches!(value.leaf(), Some(Value::Number(_) | Value::Bool(_)))
             && other.value.leaf().and_then(Value::as_str) != Some(inserted)
         {
             let message = format!("config `{}` is read as {}, which changes its spelling", other.key, value.describe());
-            let respelled = error(span, message).with_severity(self.wrong_text_severity());
-            self.raise(respelled.help("declare it with `type: string` to keep the text"))?;
+            let respelled = error(span, message).help("declare it with `type: string` to keep the text");
+            self.note_wrong_text(respelled, marks)?;
         }
         Ok(())
     }

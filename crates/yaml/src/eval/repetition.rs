@@ -151,6 +151,7 @@ impl<'a> Evaluator<'a> {
 
             let mut key_marks = Marks::default();
             let text = self.key_text(&value, span, &mut key_marks)?;
+            self.reject_wrong_text(&key_marks)?;
             if key_marks.secret {
                 return Err(secret_key(header, key.is_some(), span, is_declared).into());
             }

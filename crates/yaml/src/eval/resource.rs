@@ -29,7 +29,11 @@ impl Evaluator<'_> {
                 let stack = inputs.entry("name".to_owned()).or_insert_with(|| name.text.as_str().into());
                 Some(read_id(stack, name.span, &mut options)?)
             }
-            Some(id) => Some(read_id(&self.eval(id, &Ty::String).await?, id.span, &mut options)?),
+            Some(expr) => {
+                let id = self.eval(expr, &Ty::String).await?;
+                self.reject_wrong_value(&id)?;
+                Some(read_id(&id, expr.span, &mut options)?)
+            }
             None => None,
         };
 
@@ -115,6 +119,7 @@ impl Evaluator<'_> {
 
     async fn resource_inputs(&self, resource: &Resource, ty: &ResourceType) -> Outcome<Map> {
         let mut inputs = self.properties(resource.properties.as_ref(), &ty.inputs).await?;
+        inputs.values().try_for_each(|value| self.reject_wrong_value(value))?;
         let computed = resource.properties.as_ref().filter(|it| matches!(it.kind, ExprKind::Operation(..)));
         if let Some(expr) = computed
             && inputs.len() > 1

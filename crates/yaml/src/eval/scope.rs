@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use super::Evaluator;
 use super::shared::Shared;
-use crate::diagnostic::{Severity, Span};
+use crate::diagnostic::Span;
 
 #[derive(Clone, Default)]
 pub(super) struct Scope {
@@ -16,8 +16,8 @@ pub(super) struct Scope {
     /// The values with marks or unknowns that the innermost `try` or `can` has evaluated so far.
     pub attempt: Option<Rc<RefCell<Vec<Shared>>>>,
     pub loops: Option<Rc<Loops>>,
-    /// The expression is written in a resource. A variable may be unused, and an output is only shown.
-    is_deployed: bool,
+    /// The expression is written in a resource.
+    pub is_deployed: bool,
 }
 
 /// The state of the outermost comprehension and of all those inside it.
@@ -50,15 +50,6 @@ impl Evaluator<'_> {
         inner
     }
 
-    /// Returns the severity of text that is known to be wrong, but is what the reference host would send.
-    pub(super) fn wrong_text_severity(&self) -> Severity {
-        if self.scope.is_deployed && !self.ctx.deployment.settings.legacy_values {
-            Severity::Error
-        } else {
-            Severity::Warning
-        }
-    }
-
     pub(super) fn local(&self, name: &str) -> Option<Shared> {
         self.find_local(name).map(|local| local.value.clone())
     }
@@ -67,9 +58,17 @@ impl Evaluator<'_> {
         self.find_local(name)?.collection.as_ref()
     }
 
+    /// Returns the collections of the enclosing loops.
+    pub(super) fn collections(&self) -> impl Iterator<Item = &Shared> {
+        self.locals().filter_map(|local| local.collection.as_ref())
+    }
+
     fn find_local(&self, name: &str) -> Option<&Local> {
-        let mut locals = std::iter::successors(self.scope.locals.as_deref(), |local| local.outer.as_deref());
-        locals.find(|local| local.name == name)
+        self.locals().find(|local| local.name == name)
+    }
+
+    fn locals(&self) -> impl Iterator<Item = &Local> {
+        std::iter::successors(self.scope.locals.as_deref(), |local| local.outer.as_deref())
     }
 
     pub(super) fn is_attempt(&self) -> bool {

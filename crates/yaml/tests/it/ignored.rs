@@ -127,6 +127,25 @@ async fn null_in_a_string() {
     let output = "resources: {box: {type: store:Box}}\noutputs: {a: 'x-${box.@}'}";
     check(output, &["lable"], "`store:index:Box` has no output `lable`", &["label", "undeclared"]).await;
 
+    let through = "config: {domain: {default: null}}\nvariables:\n  urls: [a, 'https://${domain}']\n  value: @\n\
+                   resources: {box: {type: store:Box, properties: {data: '${value}'}}}";
+    let wrong = [
+        "'${urls}'",
+        "'${urls[1]}/path'",
+        "{fn::toBase64: {fn::toJSON: '${urls}'}}",
+        "{fn::secret: {fn::join: [',', '${urls}']}}",
+        "{fn::pulumi:for: {in: '${urls}', as: url, key: '${url}', value: 1}}",
+    ];
+    let valid = [
+        "'${urls[0]}'",
+        "{fn::select: [0, '${urls}']}",
+        "{fn::pulumi:if: [{fn::pulumi:equals: ['${urls[1]}', 'https://a']}, a, b]}",
+    ];
+    check(through, &wrong, "null is inserted into a string, and a resource uses the result", &valid).await;
+    let named = "config: {domain: {default: null}}\nvariables: {urls: [a, 'x-${domain}']}\n\
+                 resources: {box: {fn::pulumi:for: {in: '${urls}', as: [i, url], key: @, resource: {type: store:Box}}}}";
+    check(named, &["'${url}'"], "null is inserted into a string", &["'${i}'"]).await;
+
     let legacy = Host::start(false, &["PULUMI_YAML_LEGACY_VALUES"]).await;
     legacy.write("Main.yaml", program.replace('@', "'logs.${domain}'"));
     assert_contains(&legacy.run().await, &["label = \"logs.<nil>\"", "succeeded"]);
@@ -155,6 +174,23 @@ async fn misspelled_field_of_an_item() {
     let nested = "{fn::pulumi:for: {in: '${services}', as: s, value: {fn::pulumi:for: {in: '${s.ports}', as: p, value: '${p.@}'}}}}";
     let program = format!("{SERVICES}{}", PROPERTIES.replace('@', &format!("data: {nested}")));
     check(&program, &["prot"], "no item of the loop has the field `prot`", &["ports"]).await;
+}
+
+#[tokio::test]
+async fn field_that_one_item_misspells() {
+    let program = "variables:\n  services: [{name: a, enabled: true, port: 1, ipv6: true, zone: a, zones: [a]}, @]\n\
+                   resources: {box: {fn::pulumi:for: {in: '${services}', as: s, key: '${s.name}', \
+                   if: {fn::pulumi:equals: ['${s.enabled}', true]}, resource: {type: store:Box, properties: {data: \
+                   ['${s.port}', {fn::pulumi:lookup: ['${s}', ports, a]}, '${s.ipv6}', '${s.zone}']}}}}}";
+    let wrong = ["{name: b, enabeld: true}", "{name: b, Enabled: true}"];
+    let valid = [
+        "{name: b}",
+        "{name: b, owner: c}",
+        "{name: b, enabled: true, ports: [1]}",
+        "{name: b, enabled: true, ipv4: true}",
+        "{name: b, enabled: true, zones: [b]}",
+    ];
+    check(program, &wrong, "an item of the loop lacks the field `enabled`, but has", &valid).await;
 }
 
 #[tokio::test]
