@@ -8,20 +8,21 @@ use aws::clock;
 use lifecycle::SchemaSource;
 use lifecycle::model::existence;
 use lifecycle::model::place::{Object, Place};
+use lifecycle::state::entry::{ImportMark, InputMarks, Placement, StateEntry, Takeover};
+use lifecycle::state::first_program::{self, AssumedPaths};
 use lifecycle::state::stored::StoredState;
-use lifecycle::state::stored::annotations::{self, Annotations, Takeover};
-use lifecycle::state::stored::first_program::{self, AssumedPaths};
 use metadata::view::Resource;
 use value::{Map, Value};
 
 use crate::resources::custom;
 
-/// What the engine stores for an adopted resource.
+/// An adopted resource.
 pub struct Adopted {
     /// The engine's copy of the inputs.
-    pub inputs: Map,
-    /// The outputs, with the reserved keys.
-    pub outputs: Map,
+    inputs: Map,
+    mark: ImportMark,
+    state: StateEntry,
+    placement: Placement,
 }
 
 /// Returns `declared` with AWS's value wherever `live` shows another one. Equivalent values keep their spelling, and
@@ -32,7 +33,7 @@ pub fn actual_inputs(resource: Resource, declared: &Map, live: &Map) -> Map {
 
 /// Returns the inputs that an import would return for `live`.
 pub fn imported_inputs(resource: Resource, live: Map, schemas: &dyn SchemaSource) -> Map {
-    let state = StoredState::parse(resource.into(), &Map::new(), None);
+    let state = StoredState::of(resource.into(), StateEntry::default(), None);
     state.imported(live, schemas.schema(resource).as_deref()).engine_inputs(&Map::new())
 }
 
@@ -43,18 +44,18 @@ impl Adopted {
             forget_unverifiable(value, Object::of(resource).member(name).1);
         }
         let assumed = AssumedPaths::take(&mut inputs);
-        let mut outputs = StoredState::adopted(resource.into(), inputs.clone(), live).serialize();
-        annotations::mark_claimed_at(&mut outputs, clock::now());
+        let mut state = StoredState::adopted(resource.into(), inputs.clone(), live).into_entry();
+        state.claim_at(clock::now());
         let region = (!existence::is_global(resource.cfn_type())).then_some(region);
-        Self::new(inputs, outputs, assumed, region)
+        Self::new(inputs, state, assumed, region)
     }
 
     /// The state of a custom resource whose function has responded with `physical_id` and `data`. Returns `None` if no
     /// event could be sent with these inputs.
-    pub fn custom_resource(mut inputs: Map, physical_id: &str, data: Value, region: &str) -> Option<Self> {
+    pub fn custom_resource(mut inputs: Map, physical_id: &str, data: Value, region: Option<&str>) -> Option<Self> {
         let assumed = AssumedPaths::take(&mut inputs);
-        let outputs = custom::adopted(&inputs, physical_id, data)?;
-        Some(Self::new(inputs, outputs, assumed, Some(region)))
+        let state = custom::adopted(&inputs, physical_id, data)?;
+        Some(Self::new(inputs, state, assumed, region))
     }
 
     /// Omits the secrets from the engine's inputs, which `pulumi import` prints. The checkpoint keeps them.
@@ -63,17 +64,30 @@ impl Adopted {
     #[must_use]
     pub fn without_secret_inputs(mut self, is_ignored: impl Fn(&str) -> bool) -> Self {
         if !first_program::omit_secrets(&mut self.inputs, is_ignored).is_empty() {
-            annotations::mark_omitted_secrets(&mut self.inputs);
+            self.mark = ImportMark::WithoutSecrets;
         }
         self
     }
 
-    fn new(mut inputs: Map, mut outputs: Map, assumed: AssumedPaths, region: Option<&str>) -> Self {
-        annotations::mark_import_inputs(&mut inputs);
-        let region = region.map(str::to_owned);
-        Annotations { region, takeover: Some(Takeover::Converted(assumed)), ..Annotations::default() }
-            .put(&mut outputs, false);
-        Self { inputs, outputs }
+    /// The inputs with their secrets.
+    pub fn checkpoint(&self) -> &Map {
+        self.state.inputs_or_outputs()
+    }
+
+    /// Returns the inputs and the outputs that the engine stores.
+    pub fn encode(mut self) -> (Map, Map) {
+        InputMarks { import: Some(self.mark), listed: None }.put(&mut self.inputs);
+        (self.inputs, self.state.encode(self.placement))
+    }
+
+    fn new(inputs: Map, state: StateEntry, assumed: AssumedPaths, region: Option<&str>) -> Self {
+        let (region, takeover) = (region.map(str::to_owned), Some(Takeover::Converted(assumed)));
+        Self {
+            inputs,
+            mark: ImportMark::Whole,
+            state,
+            placement: Placement { region, takeover, ..Placement::default() },
+        }
     }
 }
 

@@ -4,7 +4,8 @@ use std::sync::LazyLock;
 
 use cfn::bundle::Bundle;
 use lifecycle::diagnostics::regions;
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::Failure;
 use lowering::source::semantics::Semantics;
 use metadata::view::Resource;
 

@@ -10,6 +10,7 @@
 //! | `catalog` | the generated types, schemas, rules and regions |
 //! | `registry` | types that are lowered at run time, from AWS's registry or from a stack's state |
 //! | `list` | List, a page at a time |
+//! | `claims` | what the provider processes of one run tell each other |
 //! | `resources`, `functions` | the hand-written resources; Invoke |
 //! | `stack` | rules across the resources, providers and runs of a stack: regions, accounts, imports, reverts, deletion and emptying |
 //! | `pulumi_files` | finding and parsing the files of a project and its stacks |
@@ -22,6 +23,7 @@
 
 pub mod adopted;
 pub mod catalog;
+mod claims;
 mod classic_settings;
 pub mod cli;
 mod functions;

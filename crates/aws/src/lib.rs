@@ -7,7 +7,7 @@
 //! | `config` | the provider's settings, parsed without I/O |
 //! | `rate_limit`, `http` | the pace of requests; their transport and retries |
 //! | `identity` | profiles, credentials and the account |
-//! | `journal`, `records` | unfinished creates, events and uploads; all that a run records |
+//! | `journal`, `records` | unfinished creates, events and uploads; the files that a run's processes share |
 //! | `cloud_control` | the implementation of `lifecycle`'s `CloudControl`, with polling, retries and read-back |
 //! | `services` | a few operations of S3, EC2, SSM, Lambda, CloudFormation and others |
 //! | `inventory` | the reads of a discovery |

@@ -6,12 +6,13 @@
 //!
 //! | modules | purpose |
 //! |---|---|
-//! | `panics`, `state_keys` | catching the panics of third-party code; reserved keys in stored outputs |
+//! | `panics` | catching the panics of third-party code |
 //! | `diagnostics` | secret redaction, suggestions, shared hints and the commands that messages print |
-//! | `model` | resource types, name conversion, tags, the detector of credentials, lifecycle requests and responses |
+//! | `model` | resource types, name conversion, tags, the detector of credentials, settings |
 //! | `compare` | semantic equality of property values, and the pairing of list elements |
 //! | `inputs` | autonaming and validation of resource inputs |
-//! | `state` | inputs and outputs to store after a write, refresh or import |
+//! | `state` | the stored entry, and what a write, refresh or import makes of it |
+//! | `requests` | the requests and responses of the lifecycle |
 //! | `change` | diffs, JSON patches and previewed outputs |
 //! | `step`, `records` | what one call of the engine passes to a later one; what the rules need to know of the run |
 //! | `cloud` | the operations of Cloud Control as a trait, and their errors |
@@ -30,8 +31,8 @@ pub mod model;
 pub mod operations;
 pub mod panics;
 pub mod records;
+pub mod requests;
 pub mod state;
-pub mod state_keys;
 pub mod step;
 
 pub use operations::{Absence, FailedDelete, Lifecycle, SchemaSource};

@@ -1,15 +1,34 @@
 //! What the rules need to know of the run that a call belongs to.
 
-use value::Urn;
+use metadata::view::Resource;
+use value::{Map, Urn};
 
 use crate::diagnostics::commands::ProviderFlags;
 use crate::model::shared_lists::SharedList;
 use crate::step::Steps;
 
+/// A replaced resource that may still have its name.
+#[derive(Clone)]
+pub struct Namesake {
+    pub urn: Urn,
+    pub id: String,
+    /// The id of the current entry, or `None` if this run replaces the resource.
+    pub replaced_by: Option<String>,
+}
+
 /// The records of one run of the engine, as a configured provider sees them.
 pub trait Records: Sync {
     /// What the earlier calls of each resource's step have found.
     fn steps(&self) -> &Steps;
+
+    /// The id of the entry that this run's Diff has planned for, until a write takes its place.
+    fn planned_id(&self, urn: &Urn) -> Option<String>;
+
+    /// Whether this run has shown that the entry `id` is no longer the current one.
+    fn is_replaced(&self, urn: &Urn, id: &str) -> bool;
+
+    /// The replaced resource that has the name in `inputs`.
+    fn namesake(&self, resource: Resource, inputs: &Map) -> Option<Namesake>;
 
     /// The flags that address this provider in the commands that messages print.
     fn flags(&self) -> ProviderFlags;

@@ -2,14 +2,14 @@
 
 use std::collections::{HashMap, HashSet};
 
+use aws::journal::shared::{Shared, digest};
 use lifecycle::model::shared_lists::SharedList;
 use serde::{Deserialize, Serialize};
 
-use super::shared::Shared;
-use super::{Key, digest};
+use super::Key;
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Fact {
+pub(crate) enum Fact {
     /// The run deploys the program of this stack, as the CLI's command or a Check, probe, Create or Update shows.
     ///
     /// A destroy sends none of those calls, with one exception that only makes it ask for consent: under `--run-program
@@ -28,11 +28,11 @@ pub enum Fact {
 }
 
 impl Fact {
-    pub fn declares(urn: &str) -> Self {
+    pub(crate) fn declares(urn: &str) -> Self {
         Self::Declares(digest(&[urn]))
     }
 
-    pub fn lists<'a>(list: &Key, items: impl Iterator<Item = &'a str>) -> Self {
+    pub(crate) fn lists<'a>(list: &Key, items: impl Iterator<Item = &'a str>) -> Self {
         Self::Lists(list.0.clone(), items.map(|item| digest(&[item])).collect())
     }
 
@@ -42,7 +42,7 @@ impl Fact {
     }
 
     /// `created_at` distinguishes the records that have had one identifier.
-    pub fn refreshed(key: &Key, account: Option<&str>, created_at: Option<f64>) -> Self {
+    pub(crate) fn refreshed(key: &Key, account: Option<&str>, created_at: Option<f64>) -> Self {
         Self::Refreshed(digest(&[&key.0, account.unwrap_or_default(), &created_at.unwrap_or_default().to_string()]))
     }
 }

@@ -16,27 +16,25 @@
 //! identifier before the create, and the claim holds for one Delete.
 
 mod facts;
-mod shared;
 
 use std::collections::{HashMap, HashSet};
 use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-pub use facts::Fact;
-use facts::Facts;
+use aws::journal::shared::{Caller, Shared, digest};
 use lifecycle::model::existence;
 use serde::{Deserialize, Serialize};
-use sha2::{Digest as _, Sha256};
-pub use shared::Caller;
-use shared::Shared;
+
+pub(crate) use facts::Fact;
+use facts::Facts;
 
 /// A digest that stands for one resource.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Key(String);
+pub(crate) struct Key(String);
 
 /// Distinguishes the entries that have one identifier.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub enum Instance {
+pub(crate) enum Instance {
     /// The time of the create or import, if the state has it.
     Time(Option<f64>),
     /// The instance of an object, or the request of a custom resource's Create event.
@@ -44,7 +42,7 @@ pub enum Instance {
 }
 
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub enum Claim {
+pub(crate) enum Claim {
     Created,
     Current(Instance),
     Listed(f64),
@@ -63,7 +61,7 @@ struct Holders {
 
 /// The claims of one run.
 #[derive(Debug, Default)]
-pub struct Claims {
+pub(crate) struct Claims {
     /// The first choice of a folder in which the provider processes of a run exchange their claims.
     folder: Option<PathBuf>,
     run: Mutex<Register>,
@@ -82,7 +80,7 @@ struct Register {
 }
 
 impl Key {
-    pub fn new(type_name: &str, region: &str, identifier: &str) -> Self {
+    pub(crate) fn new(type_name: &str, region: &str, identifier: &str) -> Self {
         let region = if existence::is_global(type_name) { String::new() } else { region.to_lowercase() };
         Self(digest(&[type_name, &region, identifier]))
     }
@@ -126,7 +124,7 @@ impl Claims {
 
     /// Starts a run. A deployment is recognized by the UUID that the engine assigns to the provider resource, and its
     /// processes by the engine's address. The id is empty in the preview of a new provider resource.
-    pub fn begin_run(&self, provider_id: Option<&str>, engine: Option<&str>, caller: Caller) {
+    pub(crate) fn begin_run(&self, provider_id: Option<&str>, engine: Option<&str>, caller: Caller) {
         let is_deployment = provider_id.is_some_and(|id| uuid::Uuid::parse_str(id).is_ok());
         let is_engine = is_deployment || provider_id == Some("");
         let id = engine.filter(|_| is_engine).map(|engine| digest(&[engine]));
@@ -137,7 +135,7 @@ impl Claims {
     }
 
     /// Records the account that a lookup after Configure has found.
-    pub fn set_account(&self, account: &str) {
+    pub(crate) fn set_account(&self, account: &str) {
         self.run().shared.iter_mut().for_each(|shared| shared.set_account(account));
     }
 
@@ -148,12 +146,12 @@ impl Claims {
         run.facts.shared = None;
     }
 
-    pub fn is_deployment(&self) -> bool {
+    pub(crate) fn is_deployment(&self) -> bool {
         self.run().is_deployment
     }
 
     /// Like [`Self::is_deployment`], but also true in the preview of a new provider resource.
-    pub fn is_engine(&self) -> bool {
+    pub(crate) fn is_engine(&self) -> bool {
         self.run().is_engine
     }
 
@@ -163,47 +161,47 @@ impl Claims {
     }
 
     /// Passes a fact to the run's processes, and returns whether it is new to this one.
-    pub fn announce(&self, fact: Fact) -> bool {
+    pub(crate) fn announce(&self, fact: Fact) -> bool {
         self.run().facts.announce(fact)
     }
 
-    pub fn holds(&self, fact: &Fact) -> bool {
+    pub(crate) fn holds(&self, fact: &Fact) -> bool {
         self.run().facts.holds(fact)
     }
 
     /// Whether a [`Fact::Lists`] has this item.
-    pub fn lists(&self, list: &Key, item: &str) -> bool {
+    pub(crate) fn lists(&self, list: &Key, item: &str) -> bool {
         self.run().facts.lists(list, item)
     }
 
     /// The stack of [`Fact::Deploys`]. It is `None` in a destroy.
-    pub fn deployed_stack(&self) -> Option<String> {
+    pub(crate) fn deployed_stack(&self) -> Option<String> {
         self.run().facts.deployed_stack()
     }
 
     /// The [`Fact::Refreshed`] of the run's processes, for one that is not configured yet.
     ///
     /// If a provider's settings change, the engine ends the process that did the refresh while it configures the new one.
-    pub fn refreshed_so_far(journal: Option<&std::path::Path>, engine: &str) -> Vec<Fact> {
+    pub(crate) fn refreshed_so_far(journal: Option<&std::path::Path>, engine: &str) -> Vec<Fact> {
         let mut facts = Shared::new(Self::new(journal).folder, engine, Caller::any()).receive();
         facts.retain(|fact| matches!(fact, Fact::Refreshed(_)));
         facts
     }
 
     /// Returns whether the other processes of the run can see the claim.
-    pub fn add(&self, key: Key, claim: Claim) -> bool {
+    pub(crate) fn add(&self, key: Key, claim: Claim) -> bool {
         let mut run = self.run();
         let is_published = run.shared.as_mut().is_none_or(|shared| shared.publish(&(&key, &claim)));
         run.holders.entry(key).or_default().add(claim);
         is_published
     }
 
-    pub fn can_publish(&self) -> bool {
+    pub(crate) fn can_publish(&self) -> bool {
         self.run().shared.as_mut().is_none_or(|shared| shared.file().is_some())
     }
 
     /// Records that a Diff carried this identifier, which a create may return again.
-    pub fn expect_create(&self, urn: &str, identifier: &str) {
+    pub(crate) fn expect_create(&self, urn: &str, identifier: &str) {
         let mut run = self.run();
         if !run.is_deployment {
             run.compared.insert((urn.to_owned(), identifier.to_owned()));
@@ -211,7 +209,7 @@ impl Claims {
     }
 
     /// Records that a create returned this identifier. `keys` has one for each of its spellings.
-    pub fn created(&self, urn: &str, identifier: &str, keys: impl IntoIterator<Item = Key>) {
+    pub(crate) fn created(&self, urn: &str, identifier: &str, keys: impl IntoIterator<Item = Key>) {
         if self.is_deployment() || self.forget(urn, identifier) {
             for key in keys {
                 self.add(key, Claim::Created);
@@ -220,12 +218,12 @@ impl Claims {
     }
 
     /// Undoes [`Self::expect_create`], as after a deletion. Returns whether a Diff had carried the identifier.
-    pub fn forget(&self, urn: &str, identifier: &str) -> bool {
+    pub(crate) fn forget(&self, urn: &str, identifier: &str) -> bool {
         self.run().compared.remove(&(urn.to_owned(), identifier.to_owned()))
     }
 
     /// The claim that keeps the entry with this instance from deleting the resource.
-    pub fn outranking(&self, key: &Key, instance: &Instance) -> Option<Claim> {
+    pub(crate) fn outranking(&self, key: &Key, instance: &Instance) -> Option<Claim> {
         let run = &mut *self.run();
         run.receive();
         let holders = run.holders.get_mut(key)?;
@@ -235,13 +233,13 @@ impl Claims {
     }
 
     /// Tells the other processes that the program may ask for this original again. This process has the plan for that.
-    pub fn publish_wanted(&self, urn: &str, identifier: &str) {
+    pub(crate) fn publish_wanted(&self, urn: &str, identifier: &str) {
         if let Some(shared) = &mut self.run().shared {
             shared.publish(&(Key(digest(&[urn, identifier])), Claim::Wanted));
         }
     }
 
-    pub fn is_wanted_by_another_process(&self, urn: &str, identifier: &str) -> bool {
+    pub(crate) fn is_wanted_by_another_process(&self, urn: &str, identifier: &str) -> bool {
         let mut run = self.run();
         run.receive();
         run.holders.get(&Key(digest(&[urn, identifier]))).is_some_and(|holders| holders.is_wanted)
@@ -252,12 +250,9 @@ impl Claims {
     }
 }
 
-fn digest(parts: &[&str]) -> String {
-    hex::encode(&Sha256::digest(parts.join("\0"))[..16])
-}
-
 #[cfg(test)]
 mod tests {
+    #![allow(clippy::unwrap_used, reason = "tests panic on failure")]
     use super::*;
 
     const PROVIDER: Option<&str> = Some("6f1e1c1e-0000-4000-8000-000000000000");

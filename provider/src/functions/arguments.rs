@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use lifecycle::diagnostics::suggest;
-use lifecycle::model::requests::Failure;
+use lifecycle::requests::Failure;
 use value::{Map, Value};
 
 #[derive(Clone, Copy)]

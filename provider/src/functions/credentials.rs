@@ -2,7 +2,8 @@
 
 use std::collections::HashMap;
 
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::Failure;
 use serde_json::value::RawValue;
 use value::{Map, Value};
 

@@ -4,8 +4,8 @@
 
 use lifecycle::compare::{Comparison, Hidden, Tolerance};
 use lifecycle::model::place::{Object, Place, Shape};
-use lifecycle::model::requests::Failure;
 use lifecycle::model::tags;
+use lifecycle::requests::Failure;
 use metadata::view::{Property, Resource};
 use value::{Map, Value};
 

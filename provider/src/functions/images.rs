@@ -1,7 +1,8 @@
 //! Finds one AMI.
 
 use aws::services::{Image, ImageQuery};
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::Failure;
 use value::{Map, Value};
 
 use super::arguments::missing;

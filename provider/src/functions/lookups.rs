@@ -3,7 +3,8 @@
 use aws::identity::IdentityError;
 use aws::partition::Partition;
 use aws::services::is_host_label;
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::Failure;
 use value::{Map, Value};
 
 use super::{Arguments, Context, not_found, outputs};

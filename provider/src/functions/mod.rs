@@ -11,7 +11,8 @@ use aws::partition::Partition;
 use aws::services::Services;
 use lifecycle::diagnostics::commands::ProviderFlags;
 use lifecycle::diagnostics::newer;
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::Failure;
 use metadata::view::Resource;
 use value::{Map, Value};
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle::model::requests::Failure;
 use lifecycle::operations::advice;
+use lifecycle::requests::Failure;
 use metadata::view::{Operation, Resource};
 use serde_json::json;
 use value::{Map, Value};

@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use aws::cloud_control::AwsCloud;
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
 use lifecycle::operations::advice;
+use lifecycle::requests::Failure;
 
 pub(crate) use query::{Query, unsupported};
 use sessions::Position;

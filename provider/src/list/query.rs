@@ -4,9 +4,10 @@ use cfn::ResourceSchema;
 use cfn::list_inputs::ListHandlerSchema;
 use lifecycle::inputs::validate::{Given, Validation};
 use lifecycle::model::place::Object;
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
 use lifecycle::model::{convert, dynamic_type, nulls};
 use lifecycle::operations::unconvertible;
+use lifecycle::requests::Failure;
 use metadata::model;
 use metadata::view::{Operation, Resource, Type};
 use serde_json::Value as Json;
@@ -102,4 +103,5 @@ fn query_type(handler: &ListHandlerSchema) -> Result<Resource, Failure> {
     properties.sort_by(|left, right| (&left.name, !left.required).cmp(&(&right.name, !right.required)));
     properties.dedup_by(|left, right| left.name == right.name);
     dynamic_type::intern(&model::Resource { properties, ..model::Resource::default() })
+        .map_err(|error| Failure::invalid_argument(error.to_string()))
 }

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use lifecycle::model::requests::Failure;
+use lifecycle::requests::Failure;
 use tokio::time::Instant;
 
 use super::{Cursor, ListResponse, Query};

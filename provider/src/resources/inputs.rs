@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::model::requests::{ChangeKind, CheckFailure, Code, Failure};
-use lifecycle::state::checkpoint;
+use lifecycle::model::requests::{ChangeKind, CheckFailure, Code};
+use lifecycle::requests::Failure;
+use lifecycle::state::entry::StateEntry;
 use value::{Map, PropertyPath, Value};
 
 /// Returns an input that is not null. Names match regardless of case, as in the Go provider.
@@ -46,8 +47,8 @@ pub(super) fn invalid(property: &str, reason: impl Into<String>) -> CheckFailure
 }
 
 /// Returns the inputs of the last operation: the state's checkpoint, or else the engine's copy.
-pub(super) fn recorded<'a>(state: &'a Map, engine_inputs: Option<&'a Map>) -> Result<&'a Map, Failure> {
-    checkpoint::inputs(state).or(engine_inputs.filter(|inputs| !inputs.is_empty())).ok_or_else(|| Failure::Refused {
+pub(super) fn recorded<'a>(state: &'a StateEntry, engine_inputs: Option<&'a Map>) -> Result<&'a Map, Failure> {
+    state.inputs.as_ref().or(engine_inputs.filter(|inputs| !inputs.is_empty())).ok_or_else(|| Failure::Refused {
         code: Code::FailedPrecondition,
         message: format!(
             "the state has no inputs for this resource; restore them from a backup, or run `{}`",

@@ -1,14 +1,17 @@
-//! Implements the resources that are not generated from a CloudFormation schema.
+//! The kinds of resources, and the implementations of those that are not generated from a CloudFormation schema.
 
 pub(crate) mod custom;
 pub(crate) mod extension;
+mod implementation;
 mod inputs;
 pub(crate) mod object;
 
 use lifecycle::model::resource_type::ResourceType;
+use lifecycle::state::entry::StateEntry;
 use value::Map;
 
 use extension::Extension;
+pub(crate) use implementation::{Implementation, Target};
 
 /// The implementation behind a resource token.
 #[derive(Clone, Copy)]
@@ -21,7 +24,7 @@ pub(crate) enum Kind {
 
 impl Kind {
     /// The Cloud Control type of a stored resource.
-    pub(crate) fn type_name(self, state: &Map) -> Option<&str> {
+    pub(crate) fn type_name(self, state: &StateEntry) -> Option<&str> {
         match self {
             Self::Standard(resource_type) => Some(resource_type.resource.cfn_type()),
             Self::Extension(_) => Extension::type_name(state),
@@ -33,7 +36,8 @@ impl Kind {
     pub(crate) fn declared_type(self, inputs: &Map) -> Option<&str> {
         match self {
             Self::Extension(_) => inputs.get(extension::TYPE)?.unsecret().as_str(),
-            _ => self.type_name(inputs),
+            Self::Standard(resource_type) => Some(resource_type.resource.cfn_type()),
+            Self::Custom | Self::Object => None,
         }
     }
 }

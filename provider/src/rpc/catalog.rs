@@ -11,10 +11,8 @@ use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, EncodeOptions};
 use tonic::Status;
 
-use super::configured::Configured;
-use super::run::Run;
 use super::{Provider, VERSION};
-use crate::resources::extension::{self, Extension, Sources};
+use crate::resources::extension::{self, Extension};
 use crate::resources::{Kind, custom, object};
 
 impl Kind {
@@ -78,16 +76,6 @@ impl Provider {
         match self.run().packages.find_type(resource.token()) {
             Some(ty) => Some(ty.json.clone()),
             None => (self.catalog.schema)(resource.cfn_type()),
-        }
-    }
-
-    /// Where an `ExtensionResource` finds the schema of its type.
-    pub(super) fn sources<'a>(&'a self, run: &'a Run, configured: Option<&'a Configured>) -> Sources<'a> {
-        Sources {
-            embedded: &self.schemas,
-            registry: &run.registry,
-            services: configured.map(|configured| &configured.home.services),
-            cancellation: &run.operations,
         }
     }
 

@@ -12,10 +12,9 @@ use lifecycle::diagnostics::{newer, unsupported_types};
 use lifecycle::inputs::assets;
 use lifecycle::inputs::undeclared::{self, Origin};
 use lifecycle::inputs::validate::rules::{Layout, Subject};
-use lifecycle::model::requests::{
-    CheckFailure, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, FailureKind, Settings,
-};
-use lifecycle::state::stored::{annotations, listed};
+use lifecycle::model::requests::{CheckFailure, CheckResult, EngineNaming, EngineNamingMode, FailureKind, Settings};
+use lifecycle::requests::CheckRequest;
+use lifecycle::state::entry::{ImportMark, InputMarks};
 use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
 use protocol::pulumirpc::check_request::AutonamingOptions;
@@ -53,10 +52,9 @@ impl Provider {
         };
 
         // `pulumi import` checks the inputs that Read has returned.
-        let lacks_secrets = annotations::has_omitted_secrets(&check.news);
-        let is_import = annotations::unmark_import_inputs(&mut check.news);
-        listed::unmark(&mut check.news);
-        run.questions.note_activity();
+        let import = InputMarks::take(&mut check.news).import;
+        let is_import = import.is_some();
+        run.memory.questions.note_activity();
         run.secret_results.mark(&mut check.news);
         // The Delete of `lumirpc` carries no state, so there the input stays unknown.
         let force_destroy = (!self.is_lumi).then(|| ForceDestroy::take(kind, &mut check.news));
@@ -74,21 +72,19 @@ impl Provider {
             Vec::new()
         };
 
-        let (configured, defaults) = (run.configured.get(), Settings::default());
-        let configured = configured.as_deref();
+        let (connection, defaults) = (self.connection().ok(), Settings::default());
+        let (configured, stack) = connection.as_ref().map(|it| (&*it.configured, it.stack())).unzip();
         let settings = configured.map_or(&defaults, |configured| &configured.configuration.settings);
-        let clients = configured.map(|configured| move |region: &str| self.clients(configured, region));
-        let stack = configured.zip(clients.as_ref()).map(|(configured, clients)| configured.stack(&run, clients));
+        let implementation = resolved.implementation(&run, connection.as_ref());
 
-        let failed = |failure| status::failure(failure, &None, &[&request.news, &request.olds]);
+        let failed = |failure| status::failure(failure, &[&request.news, &request.olds]);
         let replaced = match stack {
-            Some(stack) => stack.check(kind, &check).await.map_err(failed)?,
+            Some(stack) => stack.before_check(kind, &check).await.map_err(failed)?,
             None => None,
         };
         let urn = check.urn.clone();
 
-        // A replacement's first Check has judged its changes, and a dependent may already be deleted.
-        let lenient = (settings.strict && check.olds.is_empty() && stack.is_some_and(|stack| stack.has_planned(&urn)))
+        let lenient = (settings.strict && stack.is_some_and(|stack| stack.has_judged(&check)))
             .then(|| Settings { strict: false, ..settings.clone() });
         let settings = lenient.as_ref().unwrap_or(settings);
 
@@ -101,7 +97,7 @@ impl Provider {
                 let absent =
                     region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
                 self.warn(&request.urn, unsupported_types::warning(*resource_type).as_slice()).await;
-                let lifecycle = resolved.lifecycle(resource_type, configured);
+                let lifecycle = implementation.lifecycle(resource_type);
                 if let Some((stack, plan)) = stack.zip(replaced) {
                     let checked = lifecycle.check(&mut check.clone(), settings, absent).map_err(failed)?;
                     let decision = Box::pin(stack.check_replacement(resource_type, &check.urn, plan, &checked));
@@ -110,9 +106,8 @@ impl Provider {
                 lifecycle.check(&mut check, settings, absent)
             }
             Kind::Extension(extension) => {
-                let records = configured.map(|configured| configured.records());
-                let sources = (!is_import).then(|| self.sources(&run, configured));
-                Box::pin(extension.check(&mut check, settings, records, sources)).await
+                let sources = (!is_import).then_some(implementation.sources);
+                Box::pin(extension.check(&mut check, settings, implementation.records, sources)).await
             }
             // The converter's import lacks the bucket, which the first program supplies.
             Kind::Custom if is_import => Ok(CheckResult { inputs: check.news, failures, ..CheckResult::default() }),
@@ -121,7 +116,7 @@ impl Provider {
         };
         let mut checked = checked.map_err(failed)?;
         // The converter has checked the whole inputs, and the first program supplies their secrets again.
-        if lacks_secrets {
+        if import == Some(ImportMark::WithoutSecrets) {
             checked = CheckResult { inputs: checked.inputs, ..CheckResult::default() };
         }
 
@@ -139,7 +134,11 @@ impl Provider {
             if let Kind::Standard(resource_type) = kind
                 && !ignored.is_some_and(|ignored| ignored.ignores(aws::config::COMPOSITE_ID_RULE, &urn))
             {
-                checked.warnings.extend(composite_ids::warnings(*resource_type, &checked.inputs, &run.known_ids));
+                checked.warnings.extend(composite_ids::warnings(
+                    *resource_type,
+                    &checked.inputs,
+                    &run.memory.known_ids,
+                ));
             }
         }
         force_destroy.into_iter().for_each(|force_destroy| force_destroy.check(kind, &mut checked));
@@ -158,9 +157,8 @@ impl Provider {
 
         if let Some(stack) = stack {
             stack.after_check(&urn, olds, checked.findings);
-            if let (Kind::Standard(it), false, true) = (kind, is_new || is_import, stack.records.claims.is_deployment())
-            {
-                listed::mark(it.cfn_type(), &mut checked.inputs);
+            if !is_new && !is_import {
+                stack.program_marks(kind, &checked.inputs).put(&mut checked.inputs);
             }
         }
 

@@ -8,7 +8,7 @@ use aws::cloud_control::sdk::SdkApi;
 use aws::cloud_control::tap::Tapped;
 use aws::config::{Configuration, region};
 use aws::identity::Session;
-use aws::records::RunRecords;
+use aws::records::ClientRecords;
 use aws::services::Services;
 
 use super::configured::Configured;
@@ -37,7 +37,7 @@ impl Provider {
         run: &Run,
         configuration: &Configuration,
         session: Arc<Session>,
-        records: Arc<RunRecords>,
+        records: Arc<ClientRecords>,
     ) -> Arc<Clients> {
         let location = Location {
             region: Some(session.region.clone()),

@@ -5,10 +5,9 @@ use std::sync::{Arc, LazyLock};
 
 use aws::config::{self, Configuration, Connection, Credentials, Frontend, lock, protection, redaction, region};
 use aws::identity;
-use aws::journal::claims::{Caller, Claims};
+use aws::journal::shared::Caller;
 use aws::journal::{self, Place};
-use aws::records::RunRecords;
-use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::commands::{ProviderFlags, Pulumi};
 use lifecycle::diagnostics::redact::Secrets;
 use lifecycle::model::requests::CheckFailure;
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
@@ -19,7 +18,8 @@ use value::{Map, Urn};
 use super::configured::Configured;
 use super::run::Run;
 use super::{Provider, decode, diff, pb, status};
-use crate::stack::plan_check;
+use crate::claims::Claims;
+use crate::stack::{RunRecords, plan_check};
 
 impl Provider {
     pub(super) async fn check_config(&self, request: &pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -73,7 +73,7 @@ impl Provider {
         )?;
         let warning = region::change_warning(&olds, &news, &|inputs| self.fallback_region(inputs));
         self.warn(&request.urn, warning.as_slice()).await;
-        self.run().former_regions.add(&olds, false);
+        self.run().memory.former_regions.add(&olds, false);
         Ok(diff::configuration(&config::diff(&olds, &news)))
     }
 
@@ -141,7 +141,7 @@ impl Provider {
             request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
         let run = self.run();
         run.has_newer_sdk.fetch_or(is_newer_sdk(args), Ordering::Relaxed);
-        run.former_regions.add(args, true);
+        run.memory.former_regions.add(args, true);
         run.new_resources.configure(urn.as_ref(), args);
         let _configuring = run.configured.configuring.lock().await;
         match run.configured.get() {
@@ -151,7 +151,7 @@ impl Provider {
                 run.configured.set(Box::pin(configured).await?);
             }
             Some(current) if current.configuration == configuration => {
-                current.records.journal.reopen(provider_id.clone())
+                current.records.client.journal.reopen(provider_id.clone())
             }
             Some(_) => {
                 return Err(Status::failed_precondition(
@@ -162,11 +162,11 @@ impl Provider {
         }
         if let Some(configured) = run.configured.get() {
             let engine = self.engine.address();
-            configured.records.claims.begin_run(provider_id.as_deref(), engine.as_deref(), self.caller(&configured));
+            configured.records.begin(provider_id.as_deref(), engine.as_deref(), self.caller(&configured));
             for fact in run.refreshed.get().into_iter().flatten() {
                 configured.records.claims.announce(fact.clone());
             }
-            configured.records.journal.infer_stack(request.urn.as_deref().unwrap_or_default());
+            configured.records.client.journal.infer_stack(request.urn.as_deref().unwrap_or_default());
         }
         Ok(pb::ConfigureResponse {
             accept_secrets: true,
@@ -204,14 +204,10 @@ impl Provider {
         // The leak is small, because a run is configured once.
         let settings = Box::leak(Box::new(configuration.settings.clone()));
         let flags = configuration.stack.flags(urn, &session.region, configuration.connection.profile.as_deref());
-        let records = Arc::new(RunRecords {
-            flags,
-            ignored_rules: configuration.stack.ignored_rules.clone(),
-            ..self.open_records(&configuration, &session.region, provider).await
-        });
+        let records = Arc::new(self.open_records(&configuration, &session.region, provider, flags).await);
         self.inflight.set_records(records.clone());
         let session = Arc::new(session);
-        let home = self.new_clients(run, &configuration, session.clone(), records.clone());
+        let home = self.new_clients(run, &configuration, session.clone(), records.client.clone());
         Ok(Configured {
             configuration,
             frontend: Frontend::detect(&self.variables),
@@ -227,7 +223,13 @@ impl Provider {
     }
 
     /// Opens the records of a run for this program, backend, region and endpoint.
-    async fn open_records(&self, configuration: &Configuration, region: &str, provider: Option<String>) -> RunRecords {
+    async fn open_records(
+        &self,
+        configuration: &Configuration,
+        region: &str,
+        provider: Option<String>,
+        flags: ProviderFlags,
+    ) -> RunRecords {
         let folder = journal::location::folder(&self.variables).filter(|_| !self.is_lumi);
         let place = Place {
             // The engine starts plugins in the program's directory. Handshake reports the plugin's own directory.
@@ -238,7 +240,8 @@ impl Provider {
             provider,
         };
         let lasting = place.lasting(&self.variables);
-        let open = move || RunRecords::open(folder, &lasting, &place, aws::clock::now);
+        let ignored_rules = configuration.stack.ignored_rules.clone();
+        let open = move || RunRecords::open(folder, [&lasting, &place], flags, ignored_rules);
         tokio::task::spawn_blocking(open).await.unwrap_or_default()
     }
 

@@ -6,15 +6,16 @@ use std::sync::{Arc, LazyLock, Mutex, PoisonError, RwLock};
 use aws::Clients;
 use aws::config::{Configuration, Frontend};
 use aws::identity::Session;
-use aws::records::RunRecords;
+use futures_util::future::BoxFuture;
 use lifecycle::diagnostics::redact::Secrets;
 use lifecycle::model::requests::Settings;
-use lifecycle::records::Records;
 use tokio::sync::OnceCell;
+use tonic::Status;
 
+use super::Provider;
 use super::run::Run;
 use crate::process::parent::Command;
-use crate::stack::{RegionalClients, Stack};
+use crate::stack::{Host, RunRecords, Stack};
 
 /// A configured provider.
 pub(super) struct Configured {
@@ -22,7 +23,7 @@ pub(super) struct Configured {
     pub(super) frontend: Frontend,
     pub(super) command: LazyLock<Command>,
     pub(super) is_plan_check_requested: bool,
-    /// The account, once it has been looked up. The value is `None` if that has failed, or a setting forbids it.
+    /// See [`Stack::account`].
     pub(super) account: OnceCell<Option<String>>,
     /// The region, account and credentials.
     pub(super) session: Arc<Session>,
@@ -35,41 +36,49 @@ pub(super) struct Configured {
     pub(super) records: Arc<RunRecords>,
 }
 
-impl Configured {
-    pub(super) fn records(&self) -> &dyn Records {
-        &*self.records
-    }
+/// A configured provider during one call.
+pub(super) struct Connection<'a> {
+    pub(super) provider: &'a Provider,
+    pub(super) run: Arc<Run>,
+    pub(super) configured: Arc<Configured>,
+}
 
-    /// Looks up the account if Configure has skipped that, as it does by default for an explicit provider of an SDK.
-    /// Without the account, other credentials would reach a resource of the same name in their own.
-    pub(super) async fn identify(&self, run: &Run) {
-        let look_up = async || {
-            let is_wanted = self.records.claims.is_engine()
-                && !self.configuration.skip_requesting_account_id
-                && !self.home.services.bypasses_custom_endpoint("sts");
-            if !is_wanted {
-                return None;
-            }
-            let account = run.operations.run_until_cancelled(Box::pin(self.session.try_account())).await??;
-            self.records.claims.set_account(account);
-            Some(account.to_owned())
-        };
-        self.account.get_or_init(look_up).await;
+impl Provider {
+    pub(super) fn connection(&self) -> Result<Connection<'_>, Status> {
+        Ok(Connection { provider: self, run: self.run(), configured: self.configured()? })
     }
+}
 
-    pub(super) fn stack<'a>(&'a self, run: &'a Run, clients: RegionalClients<'a>) -> Stack<'a> {
+impl Connection<'_> {
+    pub(super) fn stack(&self) -> Stack<'_> {
+        let Self { provider, run, configured } = self;
         Stack {
-            settings: &self.configuration.stack,
-            region: &self.session.region,
-            frontend: self.frontend,
-            command: &self.command,
-            is_plan_check_requested: self.is_plan_check_requested,
-            account: self.account.get().and_then(Option::as_deref),
-            former_regions: &run.former_regions,
-            records: &self.records,
-            clients,
+            host: self,
+            settings: &configured.configuration.stack,
+            session: &configured.session,
+            region: &configured.session.region,
+            account: &configured.account,
+            skips_account: configured.configuration.skip_requesting_account_id,
+            frontend: configured.frontend,
+            is_stateless: provider.is_lumi,
+            command: &configured.command,
+            is_plan_check_requested: configured.is_plan_check_requested,
+            memory: &run.memory,
+            records: &configured.records,
+            inflight: &provider.inflight,
             cancellation: &run.operations,
+            shutdown: &provider.shutdown,
         }
+    }
+}
+
+impl Host for Connection<'_> {
+    fn clients(&self, region: &str) -> Arc<Clients> {
+        self.provider.clients(&self.configured, region)
+    }
+
+    fn warn<'a>(&'a self, urn: &'a str, warnings: &'a [String]) -> BoxFuture<'a, ()> {
+        Box::pin(self.provider.warn(urn, warnings))
     }
 }
 

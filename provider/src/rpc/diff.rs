@@ -6,8 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use aws::config::ConfigDiff;
 use lifecycle::model::place::Object;
-use lifecycle::model::requests::{ChangeKind, DiffResult};
+use lifecycle::model::requests::ChangeKind;
 use lifecycle::model::resource_type::ResourceType;
+use lifecycle::requests::DiffResult;
 use lifecycle::state::secrets::map_keys;
 use protocol::pulumirpc::diff_response::DiffChanges;
 use protocol::pulumirpc::property_diff::Kind;

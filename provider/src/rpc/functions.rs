@@ -15,13 +15,13 @@ impl Provider {
             session: &configured.session,
             services: &configured.home.services,
             cloud: &configured.home.cloud,
-            flags: &configured.records.flags,
+            flags: &configured.records.client.flags,
             secret_results: &run.secret_results,
             catalog: &self.catalog,
             registry: &run.registry,
         };
         let result = self.cancelable(function.invoke(&arguments, &context)).await;
-        let result = result.map_err(|failure| status::failure(failure, &None, &[&request.args]))?;
+        let result = result.map_err(|failure| status::failure(failure, &[&request.args]))?;
         Ok(pb::InvokeResponse { r#return: Some(encode(&result, EncodeOptions::KEEP)), failures: Vec::new() })
     }
 

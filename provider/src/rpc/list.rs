@@ -12,7 +12,7 @@ use crate::resources::Kind;
 impl Provider {
     pub(super) async fn list_resources(&self, request: &pb::ListRequest) -> Result<Vec<Response>, Status> {
         let configured = self.configured()?;
-        let failed = |failure| status::failure(failure, &None, &[&request.query]);
+        let failed = |failure| status::failure(failure, &[&request.query]);
         let (limit, page_size) = (count("limit", request.limit)?, count("page_size", request.page_size)?);
         let resolved = self.resolve_token(&request.token, "resource").await;
         let resolved = resolved.map_err(|unknown| Status::invalid_argument(unknown.message()))?;

@@ -1,4 +1,4 @@
-//! The gRPC service: decodes requests, calls [`lifecycle::operations`] or another implementation, and encodes the results.
+//! The gRPC service: decodes requests, passes them to [`crate::stack`], and encodes the results.
 //!
 //! Apart from the [`lumi`] adapter, it has no resource rules.
 
@@ -9,7 +9,7 @@ use aws::cloud_control::sdk::SdkApi;
 use aws::cloud_control::tap::{self, Tapped};
 use lifecycle::inputs::validate::Schemas;
 use lifecycle::inputs::validate::rules::RuleSet;
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::requests::Failure;
 use protocol::engine::EngineClient;
 use protocol::pulumirpc;
 use tokio_util::sync::CancellationToken;
@@ -19,8 +19,8 @@ use crate::catalog::Catalog;
 use crate::process::parent::Parent;
 use crate::published_sdk;
 
+pub use crate::stack::InFlight;
 pub use catch_panic::install_panic_hook;
-pub use inflight::InFlight;
 
 mod catalog;
 mod catch_panic;
@@ -31,21 +31,18 @@ mod configured;
 mod decode;
 mod diff;
 pub(crate) mod functions;
-mod inflight;
 mod list;
 mod long_errors;
 pub mod lumi;
 mod new_resources;
 mod notices;
 mod parameterize;
-mod questions;
 mod record;
 mod resolved;
 mod resource;
 mod run;
 pub mod schema;
 mod service;
-mod sides;
 mod status;
 mod subject;
 
@@ -141,8 +138,7 @@ impl Provider {
 
     /// Runs a read-only call until it completes or the provider is canceled.
     async fn cancelable<T>(&self, call: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
-        let canceled = || Failure::Refused { code: Code::Canceled, message: "the call was canceled".to_owned() };
-        self.run().operations.run_until_cancelled(call).await.ok_or_else(canceled)?
+        self.run().operations.run_until_cancelled(call).await.ok_or_else(Failure::canceled)?
     }
 
     /// Shows warnings on a resource, as one message: each message waits for the engine. Cancel ends the wait.

@@ -15,9 +15,7 @@ use tokio::sync::OnceCell;
 use tonic::Status;
 use value::{Map, Urn};
 
-use super::Provider;
-use super::configured::Configured;
-use super::run::Run;
+use super::configured::Connection;
 use crate::classic_settings::{InEffect, files};
 
 #[derive(Default)]
@@ -53,42 +51,38 @@ impl NewResources {
     }
 }
 
-impl Provider {
+impl Connection<'_> {
     /// Reads the files only for the first new resource of a run.
-    pub(super) async fn admit_create(&self, run: &Run, configured: &Configured, urn: &Urn) -> Result<(), Status> {
+    pub(super) async fn admit_create(&self, urn: &Urn) -> Result<(), Status> {
+        let Self { provider, run, configured } = self;
         let new = &run.new_resources;
         // The other frontends have no file that the user could correct.
         let has_files = matches!(configured.frontend, Frontend::Cli | Frontend::AutomationApi);
         let Some(arguments) = new.arguments.get().filter(|_| has_files && new.is_new(urn)) else { return Ok(()) };
 
-        let compare = || Box::pin(self.compare_with_classic(run, configured, urn, arguments));
+        let compare = || Box::pin(self.compare_with_classic(urn, arguments));
         match run.operations.run_until_cancelled(new.error.get_or_init(compare)).await {
             Some(None) => Ok(()),
-            Some(Some(_)) if (self.parent.replaces)(urn) => Ok(()),
+            Some(Some(_)) if (provider.parent.replaces)(urn) => Ok(()),
             Some(Some(error)) => Err(Status::failed_precondition(error)),
             None => Err(Status::cancelled("the call was canceled")),
         }
     }
 
-    async fn compare_with_classic(
-        &self,
-        run: &Run,
-        configured: &Configured,
-        urn: &Urn,
-        arguments: &Map,
-    ) -> Option<String> {
+    async fn compare_with_classic(&self, urn: &Urn, arguments: &Map) -> Option<String> {
+        let Self { provider, configured, .. } = self;
         // The engine starts a plugin in the folder of `main`. If that is outside the project, the shell's may be inside.
-        let folders = [std::env::current_dir().ok(), (self.variables)("PWD").map(PathBuf::from)];
+        let folders = [std::env::current_dir().ok(), (provider.variables)("PWD").map(PathBuf::from)];
         let mut settings = files::read(&Vec::from_iter(folders.into_iter().flatten()), urn);
         settings.set_own(arguments);
         if settings.needs_account() {
-            configured.identify(run).await;
+            self.stack().identify().await;
         }
         let in_effect = InEffect {
             configuration: &configured.configuration,
             session: &configured.session,
-            account: configured.account.get().and_then(Option::as_deref),
-            variables: self.variables,
+            account: self.stack().account(),
+            variables: provider.variables,
         };
         Some(settings.compare(in_effect).await?.message(Pulumi::for_step(urn)))
     }

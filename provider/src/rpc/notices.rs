@@ -12,7 +12,7 @@ use protocol::engine::EngineClient;
 use tonic::Status;
 use value::Map;
 
-use super::{Field, InFlight, Provider, decode, subject};
+use super::{Field, InFlight, Provider, decode, status, subject};
 
 impl Provider {
     /// Runs an RPC on the resource `urn`, and shows the API calls that it retries. The messages of all its retries get
@@ -31,7 +31,7 @@ impl Provider {
             let maps: Vec<Map> = decoded.filter_map(Result::transpose).collect::<Result<_, _>>().ok()?;
             let keys = resource_type.iter().flat_map(|it| maps.iter().map(|map| map_keys(map, Object::of(*it))));
             let keys: Vec<Map> = keys.collect();
-            Some(run.configured.secrets().hide(Secrets::of(maps.iter().chain(&keys)).hide(message)))
+            Some(run.configured.secrets().hide(status::secrets(maps.into_iter().chain(keys)).hide(message)))
         };
         // These lines are not for the RPC log, whose replay has no retries of the SDK.
         let show = |line: String| {

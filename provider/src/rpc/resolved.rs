@@ -5,11 +5,10 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use lifecycle::SchemaSource;
 use lifecycle::diagnostics::{newer, unsupported_types};
 use lifecycle::inputs::undeclared::{self, Origin};
 use lifecycle::inputs::validate::Schema;
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::{Lifecycle, SchemaSource};
 use lowering::package::tokens::PACKAGE;
 use metadata::view::Resource;
 use protocol::codec::{add_member, take_member};
@@ -17,10 +16,12 @@ use protocol::status::{Detail, detail, resource_init_failed};
 use tonic::Status;
 use value::{Map, Urn, Value};
 
-use super::configured::Configured;
+use super::configured::{Configured, Connection};
+use super::run::Run;
 use super::{Field, Provider, VERSION};
 use crate::registry::{self, KEY, LookupError, RuntimeType};
-use crate::resources::Kind;
+use crate::resources::extension::Sources;
+use crate::resources::{Implementation, Kind};
 
 /// The schemas that a request carries.
 #[derive(Default)]
@@ -190,12 +191,19 @@ impl Resolved<'_> {
         None
     }
 
-    pub(super) fn lifecycle<'a>(
+    pub(super) fn implementation<'a>(
         &'a self,
-        resource_type: ResourceType,
-        configured: Option<&'a Configured>,
-    ) -> Lifecycle<'a> {
-        Lifecycle::new(resource_type, self, configured.map(Configured::records))
+        run: &'a Run,
+        connection: Option<&'a Connection<'_>>,
+    ) -> Implementation<'a> {
+        let configured = connection.map(|connection| &*connection.configured);
+        let sources = Sources {
+            embedded: &self.provider.schemas,
+            registry: &run.registry,
+            services: configured.map(|configured| &configured.home.services),
+            cancellation: &run.operations,
+        };
+        Implementation { kind: self.kind, schemas: self, records: configured.map(|it| &*it.records as _), sources }
     }
 
     /// Returns the type's CloudFormation schema as JSON.

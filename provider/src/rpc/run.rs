@@ -5,24 +5,19 @@ use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
 
 use aws::cloud_control::notices::Once;
-use aws::config::FormerRegions;
-use aws::journal::claims::Fact;
 use aws::journal::{location, warned};
 use tokio::net::TcpStream;
 use tokio_util::sync::CancellationToken;
-use value::Urn;
 
 use super::new_resources::NewResources;
-use super::questions::Questions;
 use super::{Provider, configured};
+use crate::claims::Fact;
 use crate::functions::SecretResults;
 use crate::list::Sessions;
 use crate::packages::Packages;
 use crate::process::engine::{self, Features};
 use crate::registry::Registry;
-use crate::resources::Kind;
-use crate::resources::custom::guard::Unimported;
-use crate::stack::composite_ids::KnownIds;
+use crate::stack::Memory;
 
 /// Windows takes two seconds to reject a connection.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -37,15 +32,12 @@ pub(super) struct Run {
     pub(super) registry: Arc<Registry>,
     /// Whether the SDK is newer than this provider, so that the state may have inputs that only the registry knows.
     pub(super) has_newer_sdk: AtomicBool,
-    pub(super) former_regions: FormerRegions,
     /// What CheckConfig has read of the refresh by an earlier process.
     pub(super) refreshed: OnceLock<Vec<Fact>>,
     pub(super) once: Arc<Once>,
-    pub(super) known_ids: KnownIds,
+    pub(super) memory: Memory,
     pub(super) list_sessions: Sessions,
-    pub(super) unimported: Unimported,
     pub(super) new_resources: NewResources,
-    pub(super) questions: Questions,
     pub(super) secret_results: SecretResults,
     /// Set by Attach: this process then stands for every plugin instance that the engine needs.
     pub(super) is_attached: AtomicBool,
@@ -60,13 +52,6 @@ pub(super) struct CurrentRun(Arc<RwLock<Arc<Run>>>);
 impl Run {
     fn new(shutdown: &CancellationToken) -> Arc<Self> {
         Arc::new(Self { operations: shutdown.child_token(), ..Self::default() })
-    }
-
-    /// Notes an id that the program may pass to a later resource.
-    pub(super) fn remember_id(&self, kind: Kind, urn: &Urn, id: &str) {
-        if let Kind::Standard(resource_type) = kind {
-            self.known_ids.add(resource_type.resource, urn, id);
-        }
     }
 }
 

@@ -4,10 +4,11 @@ use aws::config::ConfigError;
 use aws::identity::IdentityError;
 use lifecycle::diagnostics::redact::Secrets;
 use lifecycle::model::place::Object;
-use lifecycle::model::requests::{self, Failure};
+use lifecycle::model::requests;
 use lifecycle::model::resource_type::ResourceType;
+use lifecycle::requests::Failure;
+use lifecycle::state::entry::{Placement, without_envelopes};
 use lifecycle::state::secrets::map_keys;
-use lifecycle::state::stored::StoredState;
 use protocol::codec::{EncodeOptions, encode};
 use protocol::pulumirpc::ErrorResourceInitFailed;
 use protocol::status::{Detail, detail, missing_configuration_keys, resource_init_failed};
@@ -15,19 +16,30 @@ use tonic::{Code, Status};
 use value::Map;
 
 use super::{Field, decode};
+use crate::resources::Kind;
 
 /// Converts a lifecycle failure, redacting the secrets found in the `request` fields.
+pub(super) fn failure(failure: Failure, request: &[&Field]) -> Status {
+    partial_failure(failure, Placement::default(), &None, request)
+}
+
+/// The same for a failure that may store an entry. `request_inputs` is stored if the failure has no inputs.
 ///
-/// `request_inputs` is recorded if a partial failure has no inputs. A partial create asks the engine to refresh the
-/// resource before its next update, because the request may still complete or remove it. A partial update or a settled
-/// state does not: the refresh would make that run revert changes that have nothing to do with the failure.
-pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Field]) -> Status {
-    let secrets = Secrets::of(&decoded(request));
+/// A partial create asks the engine to refresh the resource before its next update, because the request may still complete
+/// or remove it. A partial update or a settled state does not: the refresh would make that run revert changes that have
+/// nothing to do with the failure.
+pub(super) fn partial_failure(
+    failure: Failure,
+    placement: Placement,
+    request_inputs: &Field,
+    request: &[&Field],
+) -> Status {
+    let secrets = secrets(decoded(request));
     match failure {
         Failure::Refused { code, message } => Status::new(self::code(code), secrets.hide(message)),
-        Failure::InitFailed { id, properties, inputs, message } => {
+        Failure::InitFailed { id, state, inputs, message } => {
             let message = secrets.hide(message);
-            let is_settled = StoredState::is_current(&properties, &inputs);
+            let refresh_before_update = !state.is_current(&inputs) && !state.has_unfinished_update();
             let inputs = if inputs.is_empty() {
                 request_inputs.clone().unwrap_or_default()
             } else {
@@ -35,10 +47,10 @@ pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Fiel
             };
             let detail = ErrorResourceInitFailed {
                 id,
-                properties: Some(encode(&properties, EncodeOptions::KEEP)),
+                properties: Some(encode(&state.encode(placement), EncodeOptions::KEEP)),
                 reasons: vec![message.clone()],
                 inputs: Some(inputs),
-                refresh_before_update: !is_settled && !StoredState::has_only_pending_update(&properties),
+                refresh_before_update,
             };
             resource_init_failed(message, &detail)
         }
@@ -47,10 +59,24 @@ pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Fiel
 
 /// Redacts the keys of the secret maps in a request, which only the resource's type tells from property names.
 pub(super) fn without_secret_keys(mut failure: Failure, resource_type: ResourceType, request: &[&Field]) -> Failure {
-    let keys = Vec::from_iter(decoded(request).iter().map(|map| map_keys(map, Object::of(resource_type))));
     let (Failure::Refused { message, .. } | Failure::InitFailed { message, .. }) = &mut failure;
-    *message = Secrets::of(&keys).hide(std::mem::take(message));
+    *message = secret_keys(resource_type, request).hide(std::mem::take(message));
     failure
+}
+
+fn secret_keys(resource_type: ResourceType, request: &[&Field]) -> Secrets {
+    Secrets::of(&Vec::from_iter(decoded(request).iter().map(|map| map_keys(map, Object::of(resource_type)))))
+}
+
+/// Redacts a message as it would be in an error.
+pub(super) fn hide(message: String, kind: Kind, request: &[&Field]) -> String {
+    let message = if let Kind::Standard(it) = kind { secret_keys(it, request).hide(message) } else { message };
+    secrets(decoded(request)).hide(message)
+}
+
+/// The secrets in fields of a request that are not decoded any further.
+pub(super) fn secrets(fields: impl IntoIterator<Item = Map>) -> Secrets {
+    Secrets::of(&Vec::from_iter(fields.into_iter().map(without_envelopes)))
 }
 
 /// Redacts a status, and the messages in its detail.
@@ -92,7 +118,7 @@ fn decoded(fields: &[&Field]) -> Vec<Map> {
 pub(super) fn all_secrets(fields: &[&Field]) -> Option<Secrets> {
     let maps: Result<Vec<_>, Status> =
         fields.iter().map(|field| decode::optional(field, decode::RECORDED, "malformed request")).collect();
-    maps.ok().map(|maps| Secrets::of(&maps.into_iter().flatten().collect::<Vec<_>>()))
+    maps.ok().map(|maps| secrets(maps.into_iter().flatten()))
 }
 
 fn code(code: requests::Code) -> Code {

@@ -2,9 +2,9 @@
 
 use aws::config::{StackSettings, consent};
 use lifecycle::model::existence::Class;
-use lifecycle::step::Record;
 use value::{Map, Urn};
 
+use super::record::Record;
 use super::tables::{self, Loss};
 
 /// The Delete of a record.

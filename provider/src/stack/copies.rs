@@ -17,11 +17,11 @@ use aws::config::region::is_same;
 use lifecycle::diagnostics::commands::Pulumi;
 use lifecycle::diagnostics::manual::Topic;
 use lifecycle::model::existence::is_stateful;
-use lifecycle::model::requests::Failure;
+use lifecycle::requests::Failure;
 use sha2::{Digest as _, Sha256};
 use value::Urn;
 
-use super::{DeleteAction, Entry, Stack, refused};
+use super::{DeleteAction, Entry, Stack};
 
 impl Stack<'_> {
     /// Records the stack of an entry that is in the provider's region, or that is global and holds data.
@@ -29,12 +29,12 @@ impl Stack<'_> {
     /// The digest is never replaced. A refresh uses the provider's settings from the state, so the first one of a copy
     /// still runs in the source's region.
     pub(super) fn record_owner(self, entry: &mut Entry) {
-        let is_here = match &entry.annotations.region {
+        let is_here = match &entry.placement.region {
             Some(region) => is_same(region, self.region),
             None => self.is_deployment() && entry.is_global() && entry.type_name.as_deref().is_some_and(is_stateful),
         };
-        if entry.annotations.stack.is_none() && is_here {
-            entry.annotations.stack = Some(digest(&entry.urn));
+        if entry.placement.stack.is_none() && is_here {
+            entry.placement.stack = Some(digest(&entry.urn));
         }
     }
 
@@ -60,13 +60,13 @@ impl Stack<'_> {
     }
 
     /// Fails for a foreign entry. `refusal` is the step that does not run.
-    pub(crate) fn check_owner(self, entry: &Entry, refusal: &str) -> Result<(), Failure> {
+    pub(super) fn check_owner(self, entry: &Entry, refusal: &str) -> Result<(), Failure> {
         if !self.is_foreign(entry) {
             return Ok(());
         }
 
         let (old, new) = self.regions(entry);
-        Err(refused(format!(
+        Err(Failure::refused(format!(
             "{} was not {refusal}, because a stack or project of another name deployed it in {old}, and this one uses \
              {new}.\n  \
              next step: if this stack was only renamed, deploy it with the provider's region set to {old} again.\n  \
@@ -81,7 +81,7 @@ impl Stack<'_> {
 
 impl Entry {
     pub(super) fn has_other_owner(&self) -> bool {
-        self.annotations.stack.as_deref().is_some_and(|owner| owner != digest(&self.urn))
+        self.placement.stack.as_deref().is_some_and(|owner| owner != digest(&self.urn))
     }
 }
 

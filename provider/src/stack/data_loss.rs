@@ -2,20 +2,20 @@
 
 use aws::clock;
 use aws::config::{Frontend, consent};
-use aws::journal::claims::Fact;
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
 use lifecycle::diagnostics::commands::{Argument, Pulumi};
 use lifecycle::diagnostics::manual::Topic;
 use lifecycle::model::existence::{self, Class};
-use lifecycle::model::requests::Failure;
-use lifecycle::state::checkpoint;
-use lifecycle::state::stored::StoredState;
-use lifecycle::step::{MissingSnapshot, Record};
-use value::{Map, Urn};
+use lifecycle::model::writes::MissingSnapshot;
+use lifecycle::requests::Failure;
+use lifecycle::state::entry::StateEntry;
+use value::Urn;
 
+use super::record::Record;
 use super::tables::Loss;
-use super::{Entry, Stack, consents, location, refused};
+use super::{Entry, Stack, consents, location};
+use crate::claims::Fact;
 
 /// The parts of the error about a loss without consent.
 pub(super) struct Refusal<'a> {
@@ -42,10 +42,9 @@ pub(super) struct Refusal<'a> {
 }
 
 impl Entry {
-    pub(super) fn record(&self, outputs: &Map) -> Option<Record> {
-        let inputs = checkpoint::inputs_or_all(outputs);
-        let record = Record::new(self.type_name.as_ref()?, &self.id, &self.region, inputs, outputs);
-        Some(Record { since: record.since.or(self.annotations.since), ..record })
+    pub(super) fn record(&self, state: &StateEntry) -> Option<Record> {
+        let record = Record::new(self.type_name.as_ref()?, &self.id, &self.region, state.inputs_or_outputs(), state);
+        Some(Record { since: record.since.or(self.placement.since), ..record })
     }
 }
 
@@ -65,20 +64,20 @@ impl Stack<'_> {
     pub(super) fn record_spent(self, entry: &mut Entry) {
         if entry.type_name.as_deref().is_some_and(existence::is_stateful) {
             let consents = self.settings.consents.digests.iter();
-            entry.annotations.spent = consents.filter(|digest| consent::is_of_inputs(digest)).cloned().collect();
+            entry.placement.spent = consents.filter(|digest| consent::is_of_inputs(digest)).cloned().collect();
         }
     }
 
     /// Records the time of a create whose outputs have none, because its identifier is generated.
-    pub(super) fn record_time(self, entry: &mut Entry, outputs: &Map) {
-        if self.is_deployment() && entry.holds_data(outputs) && StoredState::creation_time(outputs).is_none() {
-            entry.annotations.since = Some((clock::now().as_secs_f64() * 1000.0).round());
+    pub(super) fn record_time(self, entry: &mut Entry, state: &StateEntry) {
+        if self.is_deployment() && entry.holds_data(state) && state.created_at.is_none() {
+            entry.placement.since = Some((clock::now().as_secs_f64() * 1000.0).round());
         }
     }
 
     /// Whether a read finds that nothing is left to lose. It runs only before a refusal.
     pub(super) async fn is_gone(self, urn: &Urn, record: &Record) -> Result<bool, Failure> {
-        let clients = (self.clients)(&record.region);
+        let clients = self.host.clients(&record.region);
         let found = self.cancelable(location::read(&clients, urn, &record.type_name, &record.id)).await?;
         Ok(matches!(found, Ok(None)))
     }
@@ -95,7 +94,7 @@ impl Stack<'_> {
             self.others(refusal),
         ];
         let facts: String = facts.into_iter().flatten().flat_map(|fact| ["\n  ".to_owned(), fact]).collect();
-        refused(format!(
+        Failure::refused(format!(
             "{action} {lost}{forbidden}.{context}{facts}\n  next step: to keep it, {keep}.{accept}{}",
             Topic::PROTECTED_DATA
         ))

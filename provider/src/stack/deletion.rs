@@ -11,23 +11,24 @@
 
 use aws::config::consent;
 use aws::config::region::is_same;
-use aws::journal::claims::{Claim, Fact, Instance};
 use lifecycle::diagnostics::commands::Pulumi;
 use lifecycle::diagnostics::manual::Topic;
-use lifecycle::model::requests::Failure;
 use lifecycle::operations::advice::collision;
-use lifecycle::step::Record;
+use lifecycle::requests::Failure;
+use lifecycle::state::entry::StateEntry;
 use value::{Map, Urn};
 
 use super::consents::{Delete, Purpose};
 use super::data_loss::{Refusal, unreviewed};
+use super::record::Record;
 use super::tables::{self, DeleteFacts, Deletion, Loss};
-use super::{Entry, ForceDestroy, Stack, refused};
+use super::{Entry, ForceDestroy, Stack};
+use crate::claims::{Claim, Fact, Instance};
 use crate::process::parent::Command;
 use crate::resources::Kind;
 
 /// The effect of a Delete that the table does not reject.
-pub(crate) enum DeleteAction {
+pub(super) enum DeleteAction {
     /// The resource is deleted in AWS.
     Proceed,
     /// The entry leaves the state, and the resource stays in AWS.
@@ -41,10 +42,10 @@ impl Stack<'_> {
     /// # Errors
     ///
     /// The table rejects the deletion.
-    pub(crate) async fn decide_delete(
+    pub(super) async fn decide_delete(
         self,
         entry: &Entry,
-        outputs: &Map,
+        state: &StateEntry,
         inputs: &(dyn Fn() -> Map + Sync),
     ) -> Result<DeleteAction, Failure> {
         let Entry { urn, id, .. } = entry;
@@ -59,11 +60,11 @@ impl Stack<'_> {
 
         let is_here = is_same(&entry.region, self.region);
         // The client has its own message for a create that it has resumed.
-        let is_resumed = is_here && self.records.journal.was_resumed(urn.as_str(), id);
-        let claim = match &entry.identity(outputs) {
+        let is_resumed = is_here && self.records.client.journal.was_resumed(urn.as_str(), id);
+        let claim = match &entry.identity(state) {
             Some((key, time @ Instance::Time(_))) if !is_resumed => {
                 // Outside a deployment a look-up uses a claim up, so all are always made.
-                let keys = std::iter::once(key.clone()).chain(self.other_keys(entry, outputs));
+                let keys = std::iter::once(key.clone()).chain(self.other_keys(entry, state));
                 keys.map(|key| self.records.claims.outranking(&key, time)).fold(None, Option::or)
             }
             _ => None,
@@ -76,10 +77,10 @@ impl Stack<'_> {
             self.step(urn, |step| step.is_replaced(id)) || plan.as_ref().is_some_and(|plan| !plan.is_elsewhere);
         let plan = plan.unwrap_or_default();
         // A run looks like a revert if the program has this entry's create-only values, or the provider has its region.
-        let reverts_inputs = entry.holds_data(outputs)
+        let reverts_inputs = entry.holds_data(state)
             && (plan.wanted.contains(id) || self.records.claims.is_wanted_by_another_process(urn.as_str(), id));
         let reverts_region = is_here && plan.is_elsewhere;
-        let record = entry.record(outputs);
+        let record = entry.record(state);
         let refusal = record.as_ref().and_then(|record| self.missing_consent(entry, record, inputs, &plan.id));
         let facts = DeleteFacts {
             is_claimed: claim.is_some(),
@@ -138,7 +139,7 @@ impl Stack<'_> {
                 ))
             }
         };
-        Err(refused(format!("{reason}{}", Topic::NOT_DELETED)))
+        Err(Failure::refused(format!("{reason}{}", Topic::NOT_DELETED)))
     }
 
     /// The refusal of a Delete that needs a consent and has none. `current` is the id of the URN's current entry.
@@ -168,7 +169,7 @@ impl Stack<'_> {
         };
         let mut inputs = inputs();
         ForceDestroy::take(entry.kind, &mut inputs);
-        let delete = Delete { urn, record, inputs: &inputs, spent: &entry.annotations.spent, purpose };
+        let delete = Delete { urn, record, inputs: &inputs, spent: &entry.placement.spent, purpose };
         let digests = delete.missing(self.settings, |digest| self.has_consent(digest));
         if digests.is_empty() {
             return None;
@@ -241,7 +242,7 @@ impl Stack<'_> {
         }
     }
 
-    pub(crate) fn deleted(self, entry: &Entry) {
+    pub(super) fn deleted(self, entry: &Entry) {
         self.records.claims.forget(entry.urn.as_str(), &entry.id);
         self.step(&entry.urn, |step| step.deleted(&entry.id));
     }

@@ -17,10 +17,10 @@ use aws::services::{Item, Listing, OwnedBucket, ServiceError};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use lifecycle::cloud::CloudError;
 use lifecycle::model::containers::Container;
-use lifecycle::model::requests::{Code, DeleteRequest, Failure};
+use lifecycle::model::requests::Code;
 use lifecycle::operations::advice;
-use lifecycle::state::checkpoint;
-use lifecycle::state::stored::{Creation, StoredState};
+use lifecycle::requests::{DeleteRequest, Failure};
+use lifecycle::state::entry::{Creation, StateEntry};
 use lifecycle::{FailedDelete, Lifecycle};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
@@ -40,7 +40,7 @@ const FIRST_BACKOFF: Duration = Duration::from_millis(100);
 const MAX_CONCURRENT_ABORTS: usize = 8;
 
 impl Entry {
-    pub(crate) fn container(&self) -> Option<Container> {
+    pub(super) fn container(&self) -> Option<Container> {
         match self.kind {
             Kind::Standard(resource_type) => Container::of(*resource_type),
             Kind::Extension(_) | Kind::Custom | Kind::Object => None,
@@ -48,9 +48,9 @@ impl Entry {
     }
 
     /// The warning for a planned replacement.
-    pub(super) fn emptying_warning(&self, outputs: &Map) -> Option<String> {
+    pub(super) fn emptying_warning(&self, state: &StateEntry) -> Option<String> {
         let container = self.container()?;
-        if !self.is_to_be_emptied(outputs) {
+        if !self.is_to_be_emptied(state) {
             return None;
         }
         Some(format!(
@@ -64,13 +64,13 @@ impl Entry {
     }
 
     /// Whether the state requests the emptying, and the resource's create is known to have succeeded.
-    pub(super) fn is_to_be_emptied(&self, outputs: &Map) -> bool {
-        let (Some(container), Kind::Standard(resource_type)) = (self.container(), self.kind) else { return false };
+    pub(super) fn is_to_be_emptied(&self, state: &StateEntry) -> bool {
+        let Some(container) = self.container() else { return false };
         let is_requested = match container {
-            Container::Bucket => self.annotations.force_destroy.is_some(),
-            Container::Repository => checkpoint::inputs(outputs).is_some_and(|inputs| requests(container, inputs)),
+            Container::Bucket => self.placement.force_destroy.is_some(),
+            Container::Repository => state.inputs.as_ref().is_some_and(|inputs| requests(container, inputs)),
         };
-        is_requested && StoredState::parse(resource_type, outputs, None).creation() == Creation::Complete
+        is_requested && state.creation() == Creation::Complete
     }
 }
 
@@ -84,7 +84,7 @@ fn is_due_to_contents(container: Container, error: &CloudError) -> bool {
 }
 
 /// One Delete of a bucket or a repository.
-pub(crate) struct Emptying<'a> {
+pub(super) struct Emptying<'a> {
     pub container: Container,
     pub entry: &'a Entry,
     pub clients: &'a Clients,
@@ -94,22 +94,22 @@ pub(crate) struct Emptying<'a> {
 
 impl Emptying<'_> {
     /// `inputs` is the engine's copy, which is empty with an old engine.
-    pub(crate) async fn delete(
+    pub(super) async fn delete(
         &self,
         lifecycle: Lifecycle<'_>,
         request: DeleteRequest,
-        outputs: &Map,
         inputs: &Map,
     ) -> Result<(), Failure> {
         let (container, started) = (self.container, Instant::now());
         let remaining = |timeout: Duration| timeout.saturating_sub(started.elapsed()).max(Duration::from_millis(1));
         // Another provider, such as the Go one, can have dropped the input without changing the outputs.
-        let is_requested = self.entry.is_to_be_emptied(outputs) && (inputs.is_empty() || requests(container, inputs));
+        let is_requested =
+            self.entry.is_to_be_emptied(&request.state) && (inputs.is_empty() || requests(container, inputs));
 
         let mut emptyings = 0;
         loop {
             let attempt = DeleteRequest { timeout: request.timeout.map(remaining), ..request.clone() };
-            let (code, message) = match lifecycle.delete(attempt, outputs, &self.clients.cloud).await {
+            let (code, message) = match lifecycle.delete(attempt, &self.clients.cloud).await {
                 Err(FailedDelete { failure: Failure::Refused { code, message }, cause: Some(cause) })
                     if is_due_to_contents(container, &cause) =>
                 {

@@ -1,12 +1,13 @@
 //! The input `forceDestroy` of a bucket. It is taken off the inputs before the lifecycle sees them, so it cannot reach
-//! Cloud Control, and a successful write records it as an annotation.
+//! Cloud Control, and a successful write records it in the placement.
 //!
 //! An import never sets it, so an imported bucket is emptied only after an update has recorded the program's value.
 
 use lifecycle::diagnostics::suggest;
 use lifecycle::model::containers::Container;
-use lifecycle::model::requests::{ChangeKind, CheckFailure, CheckResult, DiffResult, FailureKind};
-use lifecycle::state::stored::annotations::Annotations;
+use lifecycle::model::requests::{ChangeKind, CheckFailure, CheckResult, FailureKind};
+use lifecycle::requests::DiffResult;
+use lifecycle::state::entry::Placement;
 use value::{Map, Value};
 
 use crate::resources::Kind;
@@ -52,17 +53,17 @@ impl ForceDestroy {
         self.put(&mut checked.inputs);
     }
 
-    /// The annotation after a successful write.
+    /// What the placement records after a successful write.
     pub(super) fn recorded(&self) -> Option<Value> {
         self.0.clone().filter(|value| value.unsecret().as_bool() == Some(true))
     }
 
     /// The value after a failed update. Such an update can turn `forceDestroy` off, but not on.
-    pub(super) fn after_failure(&self, old: &Annotations) -> Self {
+    pub(super) fn after_failure(&self, old: &Placement) -> Self {
         if old.force_destroy.is_some() { Self(self.recorded()) } else { Self(None) }
     }
 
-    pub(crate) fn change(&self, old: &Annotations) -> Option<ChangeKind> {
+    pub(crate) fn change(&self, old: &Placement) -> Option<ChangeKind> {
         match (&old.force_destroy, self.0.as_ref().map(Value::unsecret)) {
             (None, None | Some(Value::Bool(false))) | (Some(_), Some(Value::Bool(true))) => None,
             (None, Some(_)) => Some(ChangeKind::Add),
@@ -71,7 +72,7 @@ impl ForceDestroy {
         }
     }
 
-    pub(crate) fn plan(&self, old: &Annotations, result: &mut DiffResult) {
+    pub(crate) fn plan(&self, old: &Placement, result: &mut DiffResult) {
         result.detailed.extend(self.change(old).map(|kind| (NAME.to_owned(), kind)));
     }
 }

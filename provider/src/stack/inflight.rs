@@ -4,21 +4,22 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use aws::records::RunRecords;
 use lifecycle::diagnostics::commands::ProviderFlags;
 use lifecycle::operations::advice::interrupted;
 use protocol::engine::EngineClient;
+
+use super::RunRecords;
 
 /// How long an engine that is shutting down may take to accept the last warnings.
 const REPORT_TIMEOUT: Duration = Duration::from_millis(900);
 
 /// The running operations of a process; clones share the list.
-#[derive(Debug, Clone, Default)]
+#[derive(Clone, Default)]
 pub struct InFlight {
     list: Arc<Mutex<List>>,
 }
 
-#[derive(Debug, Default)]
+#[derive(Default)]
 struct List {
     next: u64,
     running: BTreeMap<u64, Running>,
@@ -35,7 +36,6 @@ struct Running {
 }
 
 /// Keeps one operation on the list until it is dropped.
-#[derive(Debug)]
 pub(super) struct Entry {
     inflight: InFlight,
     number: u64,
@@ -50,8 +50,8 @@ impl InFlight {
     /// Returns a shutdown warning for each running operation, with its request token, identifier and next step.
     pub fn shutdown_warnings(&self) -> Vec<String> {
         let list = self.lock();
-        let resumes = |urn: &str| list.records.as_ref().is_some_and(|records| records.journal.can_resume(urn));
-        let provider = list.records.as_ref().map(|records| records.flags.clone()).unwrap_or_default();
+        let resumes = |urn: &str| list.records.as_ref().is_some_and(|records| records.client.journal.can_resume(urn));
+        let provider = list.records.as_ref().map(|records| records.client.flags.clone()).unwrap_or_default();
         list.running.values().map(|running| running.shutdown_warning(&provider, resumes(&running.urn))).collect()
     }
 
@@ -75,7 +75,7 @@ impl InFlight {
     }
 
     /// Records the request token and identifier of the mutation running on `urn`.
-    pub(super) fn observe(&self, urn: &str, request_token: Option<&str>, identifier: Option<&str>) {
+    pub(crate) fn observe(&self, urn: &str, request_token: Option<&str>, identifier: Option<&str>) {
         let mut list = self.lock();
         for running in list.running.values_mut().filter(|running| running.urn == urn && running.method != "Read") {
             let update = |reported: Option<&str>, known: &mut Option<String>| {
@@ -88,12 +88,12 @@ impl InFlight {
         }
     }
 
-    pub(super) fn set_records(&self, records: Arc<RunRecords>) {
+    pub(crate) fn set_records(&self, records: Arc<RunRecords>) {
         self.lock().records = Some(records);
     }
 
     /// Ends and drops the records of a run that was canceled or whose engine has exited.
-    pub(super) fn release_records(&self, records: &Arc<RunRecords>) {
+    pub(crate) fn release_records(&self, records: &Arc<RunRecords>) {
         self.lock().records.take_if(|current| Arc::ptr_eq(current, records));
         for warning in records.finish() {
             tracing::warn!("{warning}");
@@ -195,8 +195,13 @@ mod tests {
         let home = tempfile::tempdir().unwrap_or_else(|error| unreachable!("{error}"));
         let records = |folder: &str| {
             let place = Place::default();
-            let records = RunRecords::open(Some(home.path().join(folder)), &place, &place, aws::clock::now);
-            records.journal.begin(journal::Entry::new("urn:a", "T", "t", "{}", 0));
+            let records = RunRecords::open(
+                Some(home.path().join(folder)),
+                [&place; 2],
+                ProviderFlags::default(),
+                Default::default(),
+            );
+            records.client.journal.begin(journal::Entry::new("urn:a", "T", "t", "{}", 0));
             Arc::new(records)
         };
         assert!(std::fs::write(home.path().join("file"), "").is_ok());

@@ -3,13 +3,13 @@
 //! For example, one commit removes the `RolePolicy` named `logs`, and adds that policy to the role's `policies`. In AWS
 //! both are one policy, and the Delete comes last.
 
-use aws::journal::claims::{Fact, Key};
 use lifecycle::model::ignore_changes::IgnoreChanges;
-use lifecycle::model::requests::DiffRequest;
 use lifecycle::model::shared_lists::{self, SharedList};
+use lifecycle::requests::DiffRequest;
 use value::{Map, Value};
 
 use super::{Entry, Stack};
+use crate::claims::{Fact, Key};
 use crate::resources::Kind;
 
 impl Stack<'_> {
@@ -40,6 +40,6 @@ impl Stack<'_> {
 
     fn list_key(self, list: &SharedList, entry: &Entry, owner: &str) -> Key {
         let owner = if list.cfn_type.starts_with("AWS::IAM::") { owner.to_lowercase() } else { owner.to_owned() };
-        Key::new(list.cfn_type, &entry.region, &format!("{}/{owner}/{}", self.account.unwrap_or_default(), list.path))
+        Key::new(list.cfn_type, &entry.region, &format!("{}/{owner}/{}", self.account().unwrap_or_default(), list.path))
     }
 }

@@ -23,42 +23,64 @@ use lifecycle::diagnostics::commands::Pulumi;
 use lifecycle::diagnostics::manual::Topic;
 use lifecycle::model::existence;
 use lifecycle::model::place::revealed;
-use lifecycle::model::requests::Failure;
 use lifecycle::model::row_paths::BUCKET_DOMAIN;
 use lifecycle::operations::advice;
-use lifecycle::state::checkpoint;
-use value::{Map, Urn, Value};
+use lifecycle::requests::Failure;
+use lifecycle::state::entry::StateEntry;
+use value::{Urn, Value};
 
-use super::{Entry, Stack, refused};
+use super::{Entry, Stack};
 use crate::resources::Kind;
 
-impl Stack<'_> {
+impl<'a> Stack<'a> {
+    /// Looks up the account if Configure has skipped that, as it does by default for an explicit provider of an SDK.
+    /// Without the account, other credentials would reach a resource of the same name in their own.
+    pub(crate) async fn identify(self) {
+        let look_up = async || {
+            let is_wanted = self.records.claims.is_engine()
+                && !self.skips_account
+                && !self.host.clients(self.region).services.bypasses_custom_endpoint("sts");
+            if !is_wanted {
+                return None;
+            }
+            let account = self.cancellation.run_until_cancelled(Box::pin(self.session.try_account())).await??;
+            self.records.claims.set_account(account);
+            Some(account.to_owned())
+        };
+        self.account.get_or_init(look_up).await;
+    }
+
+    /// The caller's account, if a lookup has found it.
+    pub(crate) fn account(self) -> Option<&'a str> {
+        self.account.get()?.as_deref()
+    }
+
     /// Sets the region and account of a stored entry. It reads only if the provider's region or account has changed.
-    pub(super) async fn locate(self, entry: &mut Entry, outputs: &Map, pulumi: Pulumi<'_>) -> Result<(), Failure> {
+    pub(super) async fn locate(self, entry: &mut Entry, state: &StateEntry, pulumi: Pulumi<'_>) -> Result<(), Failure> {
         let id = entry.id.clone();
-        let arn = entry.type_name.as_deref().and_then(|type_name| own_arn(type_name, &id, outputs));
+        let arn = entry.type_name.as_deref().and_then(|type_name| own_arn(type_name, &id, state));
         let part = |index| arn.and_then(|arn| arn.split(':').nth(index));
-        let recorded = entry.annotations.region.as_deref().filter(|region| is_host_label(region));
-        let shown = part(3).into_iter().chain(bucket_region(outputs)).find(|region| has_region_format(region));
+        let recorded = entry.placement.region.as_deref().filter(|region| is_host_label(region));
+        let shown = part(3).into_iter().chain(bucket_region(state)).find(|region| has_region_format(region));
         let region = recorded.or(shown).map(str::to_owned);
         if !entry.is_global() {
             if let Some(region) = region {
                 self.record_region(entry, region);
-            } else if !self.former_regions.other_than(self.region).is_empty() {
-                self.cancelable(self.search_former_regions(entry, outputs)).await?;
+            } else if !self.memory.former_regions.other_than(self.region).is_empty() {
+                self.cancelable(self.search_former_regions(entry, state)).await?;
             }
         }
         let in_arn = part(4).filter(|account| account.len() == 12 && account.bytes().all(|it| it.is_ascii_digit()));
         // The ARN in a composite identifier may be that of a parent which another account shares.
         let arn = arn.filter(|arn| !arn.contains('|'));
-        let owner = entry.annotations.account.as_deref().or(arn.and(in_arn)).map(str::to_owned);
-        let Some((owner, caller)) = owner.zip(self.account) else { return Ok(()) };
+        let owner = entry.placement.account.as_deref().or(arn.and(in_arn)).map(str::to_owned);
+        let Some((owner, caller)) = owner.zip(self.account()) else { return Ok(()) };
         if !entry.is_pinned() {
             return Ok(());
         }
 
         if owner != caller {
-            self.check_access(entry, outputs, arn, [&owner, caller], pulumi).await?;
+            self.check_access(entry, state, arn, [&owner, caller], pulumi).await?;
         }
         self.record_account(entry);
         Ok(())
@@ -68,7 +90,7 @@ impl Stack<'_> {
     async fn check_access(
         self,
         entry: &Entry,
-        outputs: &Map,
+        state: &StateEntry,
         arn: Option<&str>,
         [owner, caller]: [&str; 2],
         pulumi: Pulumi<'_>,
@@ -84,14 +106,14 @@ impl Stack<'_> {
         // An equal ARN proves identity. A bucket's has no account, but bucket names are globally unique.
         let is_found = found.as_ref().and_then(Model::as_object).is_some_and(|model| match arn {
             Some(arn) => model.values().any(|value| value == arn),
-            None => has_generated_id(&entry.id, outputs, &entry.region),
+            None => has_generated_id(&entry.id, state, &entry.region),
         });
         if is_found { Ok(()) } else { Err(other_account(entry, [owner, caller], pulumi)) }
     }
 
     /// Fails if a read has missed an organization-wide resource with other credentials than those that recorded it. They
     /// may belong to another organization.
-    pub(crate) fn check_absence(self, entry: &Entry) -> Result<(), Failure> {
+    pub(super) fn check_absence(self, entry: &Entry) -> Result<(), Failure> {
         self.other_manager(entry).map_or(Ok(()), |accounts| Err(other_account(entry, accounts, Pulumi::UNKNOWN_STACK)))
     }
 
@@ -106,15 +128,15 @@ impl Stack<'_> {
     }
 
     /// The recorded account of an organization-wide resource and that of the caller, if they differ.
-    fn other_manager<'a>(&'a self, entry: &'a Entry) -> Option<[&'a str; 2]> {
-        let (owner, caller) = entry.annotations.account.as_deref().zip(self.account)?;
+    fn other_manager(self, entry: &'a Entry) -> Option<[&'a str; 2]> {
+        let (owner, caller) = entry.placement.account.as_deref().zip(self.account())?;
         (!entry.is_pinned() && owner != caller).then_some([owner, caller])
     }
 
     /// Searches the provider's former regions for a resource whose state has no region.
-    async fn search_former_regions(self, entry: &mut Entry, outputs: &Map) {
-        for former in self.former_regions.other_than(self.region) {
-            let is_proof = has_generated_id(&entry.id, outputs, &former.name);
+    async fn search_former_regions(self, entry: &mut Entry, state: &StateEntry) {
+        for former in self.memory.former_regions.other_than(self.region) {
+            let is_proof = has_generated_id(&entry.id, state, &former.name);
             if !is_host_label(&former.name) || !(is_proof || former.is_trusted) {
                 continue;
             }
@@ -131,10 +153,9 @@ impl Stack<'_> {
 
     /// Records where a read has found a stored resource. That requires a generated id, because a name can exist in several
     /// regions and accounts.
-    pub(super) fn found(self, entry: &mut Entry, outputs: &Map) {
-        let is_recorded =
-            entry.annotations.account.is_some() && (entry.annotations.region.is_some() || entry.is_global());
-        if !is_recorded && entry.type_name.is_some() && has_generated_id(&entry.id, outputs, &entry.region) {
+    pub(super) fn found(self, entry: &mut Entry, state: &StateEntry) {
+        let is_recorded = entry.placement.account.is_some() && (entry.placement.region.is_some() || entry.is_global());
+        if !is_recorded && entry.type_name.is_some() && has_generated_id(&entry.id, state, &entry.region) {
             self.record_location(entry);
         }
     }
@@ -150,20 +171,20 @@ impl Stack<'_> {
     /// Callers other than the engine keep no stack, so their outputs get no location.
     fn record_region(self, entry: &mut Entry, region: String) {
         if self.is_deployment() {
-            entry.annotations.region = Some(region.clone());
+            entry.placement.region = Some(region.clone());
         }
         entry.region = region;
     }
 
     fn record_account(self, entry: &mut Entry) {
-        if self.is_deployment() && entry.type_name.is_some() && entry.annotations.account.is_none() {
-            entry.annotations.account = self.account.map(str::to_owned);
+        if self.is_deployment() && entry.type_name.is_some() && entry.placement.account.is_none() {
+            entry.placement.account = self.account().map(str::to_owned);
         }
     }
 
     async fn look(self, entry: &Entry, region: &str) -> Result<Option<Model>, CloudError> {
         let Some(type_name) = entry.type_name.as_deref() else { return Ok(None) };
-        read(&(self.clients)(region), &entry.urn, type_name, &entry.id).await
+        read(&self.host.clients(region), &entry.urn, type_name, &entry.id).await
     }
 
     /// Whether the entry stays in another region than the provider's. An object never does, because it follows its bucket.
@@ -211,7 +232,7 @@ impl Stack<'_> {
     }
 
     /// The warning for the Delete of an entry in another region.
-    pub(crate) fn deletion_elsewhere(self, entry: &Entry) -> Option<String> {
+    pub(super) fn deletion_elsewhere(self, entry: &Entry) -> Option<String> {
         self.is_elsewhere(entry).then(|| {
             let (old, new) = self.regions(entry);
             format!(
@@ -245,7 +266,7 @@ fn mismatch(entry: &Entry, [owner, caller]: [&str; 2]) -> (String, String) {
 
 fn other_account(entry: &Entry, [owner, caller]: [&str; 2], pulumi: Pulumi<'_>) -> Failure {
     let (mismatch, step) = mismatch(entry, [owner, caller]);
-    refused(format!(
+    Failure::refused(format!(
         "{mismatch}.\n  \
          next step: {step}.\n  \
          If it is meant for {caller}, remove the resource from the state, which leaves it in AWS:\n    \
@@ -256,8 +277,8 @@ fn other_account(entry: &Entry, [owner, caller]: [&str; 2], pulumi: Pulumi<'_>) 
 }
 
 /// The label after the last `s3` in a bucket's regional domain name, as in `logs.s3.eu-west-1.amazonaws.com`.
-fn bucket_region(outputs: &Map) -> Option<&str> {
-    let (_, rest) = outputs.get(BUCKET_DOMAIN.path)?.unsecret().as_str()?.rsplit_once(".s3.")?;
+fn bucket_region(state: &StateEntry) -> Option<&str> {
+    let (_, rest) = state.outputs.get(BUCKET_DOMAIN.path)?.unsecret().as_str()?.rsplit_once(".s3.")?;
     rest.split('.').next()
 }
 
@@ -267,8 +288,8 @@ pub(super) async fn read(clients: &Clients, urn: &Urn, type_name: &str, id: &str
 }
 
 /// Whether AWS chose the id, so that no other region or account has it. The id of a singleton is a word without digits.
-pub(super) fn has_generated_id(id: &str, outputs: &Map, region: &str) -> bool {
-    let Some(inputs) = checkpoint::inputs(outputs).map(revealed).map(Value::Object) else { return false };
+pub(super) fn has_generated_id(id: &str, state: &StateEntry, region: &str) -> bool {
+    let Some(inputs) = state.inputs.as_ref().map(revealed).map(Value::Object) else { return false };
     id.contains(|character: char| character.is_ascii_digit())
         && value::json::to_json(&inputs).is_ok_and(|inputs| is_generated(id, &inputs, region))
 }
@@ -279,7 +300,7 @@ fn is_host_label(region: &str) -> bool {
 }
 
 /// The output that has the resource's own ARN, or else an identifier that starts with one.
-pub(super) fn own_arn<'a>(type_name: &str, id: &'a str, outputs: &'a Map) -> Option<&'a str> {
+pub(super) fn own_arn<'a>(type_name: &str, id: &'a str, state: &'a StateEntry) -> Option<&'a str> {
     // The ARN of a subscription has the region and account of its topic.
     if type_name == "AWS::SNS::Subscription" {
         return None;
@@ -287,12 +308,14 @@ pub(super) fn own_arn<'a>(type_name: &str, id: &'a str, outputs: &'a Map) -> Opt
     let short_name = type_name.rsplit("::").next()?;
     let is_own =
         |name: &str| name.strip_suffix("Arn").map_or(name == "arn", |stem| stem.eq_ignore_ascii_case(short_name));
-    let arns = outputs.iter().filter(|(name, _)| is_own(name)).filter_map(|(_, arn)| arn.unsecret().as_str());
+    let arns = state.outputs.iter().filter(|(name, _)| is_own(name)).filter_map(|(_, arn)| arn.unsecret().as_str());
     arns.chain([id]).find(|arn| arn.starts_with("arn:"))
 }
 
 #[cfg(test)]
 mod tests {
+    use value::Map;
+
     use super::*;
 
     #[test]
@@ -304,17 +327,16 @@ mod tests {
             ("AWS::RDS::DBInstance", "d", "dbInstanceArn", true),
             ("AWS::KMS::ReplicaKey", "k", "primaryKeyArn", false),
         ] {
-            let outputs = Map::from([(name.to_owned(), "arn:own".into())]);
-            assert_eq!(own_arn(type_name, id, &outputs).is_some(), is_own, "{type_name}");
+            let state = StateEntry::new(Map::from([(name.to_owned(), "arn:own".into())]), None);
+            assert_eq!(own_arn(type_name, id, &state).is_some(), is_own, "{type_name}");
         }
     }
 
     #[test]
     fn name_or_singleton_is_no_generated_id() {
-        let mut outputs = Map::new();
-        checkpoint::put(&mut outputs, Map::from([("name".to_owned(), Value::secret("app2"))]));
+        let state = StateEntry::new(Map::new(), Some(Map::from([("name".to_owned(), Value::secret("app2"))])));
         for (id, expected) in [("vpc-0a1", true), ("app2", false), ("VdmAttributes", false), ("111122223333", false)] {
-            assert_eq!(has_generated_id(id, &outputs, "eu-west-1"), expected, "{id}");
+            assert_eq!(has_generated_id(id, &state, "eu-west-1"), expected, "{id}");
         }
     }
 }

@@ -4,23 +4,22 @@
 //! may have imported it, so both its identity and its properties are compared.
 
 use aws::Clients;
-use aws::journal::claims::{Fact, Key};
 use lifecycle::Lifecycle;
 use lifecycle::change::plan::{ignore, replacement};
 use lifecycle::compare::is_equivalent;
 use lifecycle::inputs::autoname::has_generated_name;
 use lifecycle::model::place::Object;
-use lifecycle::model::requests::DiffRequest;
 use lifecycle::model::resource_type::ResourceType;
 use lifecycle::model::{convert, existence, shared_lists};
-use lifecycle::state::checkpoint;
+use lifecycle::requests::DiffRequest;
+use lifecycle::state::entry::Predecessor;
 use lifecycle::state::stored::StoredState;
-use lifecycle::state::stored::annotations::Predecessor;
-use lifecycle::step::Steps;
 use value::{Map, Urn, Value};
 
+use super::steps::Steps;
 use super::tables::{Original, RevertFacts};
 use super::{Stack, location};
+use crate::claims::{Fact, Key};
 
 /// The lower-case names of outputs that hold the time of the create.
 const CREATION_TIMES: &str = "createdat createdate createddate createdtime createdtimestamp createtime creationdate \
@@ -38,11 +37,11 @@ pub(super) struct Candidate<'a> {
 }
 
 pub(super) async fn facts(candidate: Candidate<'_>, stack: Stack<'_>) -> RevertFacts {
-    let (clients, records) = (&*(stack.clients)(stack.region), stack.records);
+    let (clients, records) = (&*stack.host.clients(stack.region), stack.records);
     let Candidate { resource_type, urn, old, .. } = candidate;
     let type_name = resource_type.cfn_type();
     let can_claim = records.claims.can_publish();
-    let holds_data = existence::holds_data(type_name, checkpoint::inputs_or_all(&old.state));
+    let holds_data = existence::holds_data(type_name, old.state.inputs_or_outputs());
     let not_read = |original| RevertFacts { original, holds_data, is_unchanged: false, can_claim };
     let live = match location::read(clients, urn, type_name, &old.id).await {
         Ok(Some(model)) => convert::from_cfn(&model, resource_type.properties()),
@@ -51,7 +50,7 @@ pub(super) async fn facts(candidate: Candidate<'_>, stack: Stack<'_>) -> RevertF
     };
     let Ok(live) = live else { return not_read(Original::Unreadable) };
     let key = Key::new(type_name, &old.region, &old.id);
-    let refreshed = Fact::refreshed(&key, stack.account, StoredState::creation_time(&old.state));
+    let refreshed = Fact::refreshed(&key, stack.account(), old.state.created_at);
     let original = match candidate.identity(&live, clients).await {
         // A refresh also reads a namesake that someone has created in its place. Any update changes a function's stamp.
         Original::Unproven if holds_data => Original::Unproven,
@@ -61,7 +60,7 @@ pub(super) async fn facts(candidate: Candidate<'_>, stack: Stack<'_>) -> RevertF
     };
     // A killed run has found the name free, and has created what the read finds. Create resumes that request.
     let is_resumed = || {
-        let create = records.journal.unfinished(urn.as_str());
+        let create = records.client.journal.unfinished(urn.as_str());
         create.is_some_and(|create| create.identifier.is_none_or(|identifier| identifier == old.id))
     };
     if matches!(original, Original::Unproven | Original::Unprovable) && is_resumed() {
@@ -75,11 +74,11 @@ impl Candidate<'_> {
     /// Whether an update can apply `news` to the original, and a create would collide with it or lose its data.
     pub(super) fn fits(self, news: &Map) -> bool {
         let Self { resource_type, urn, old, .. } = self;
-        let Some(inputs) = checkpoint::inputs(&old.state) else { return false };
+        let Some(inputs) = old.state.inputs.as_ref() else { return false };
         let mut diff = DiffRequest {
             id: old.id.clone(),
             urn: urn.clone(),
-            olds: old.state.clone(),
+            state: old.state.clone(),
             news: news.clone(),
             old_inputs: None,
             ignore_changes: self.ignore_changes.to_vec(),
@@ -91,14 +90,14 @@ impl Candidate<'_> {
             diff.news.extend(inputs.get(spec.property).map(|name| (spec.property.to_owned(), name.clone())));
         }
         Lifecycle::new(resource_type, &None, None).diff(&diff).replaces.is_empty()
-            && (existence::holds_data(resource_type.cfn_type(), checkpoint::inputs_or_all(&old.state))
+            && (existence::holds_data(resource_type.cfn_type(), old.state.inputs_or_outputs())
                 || replacement::deletes_first(resource_type.resource, urn, inputs, news))
     }
 
     /// Whether the original has an explicit name, which the program omits and the current resource does not have.
     pub(super) fn is_unnamed(self, news: &Map) -> bool {
         let Some(spec) = self.resource_type.auto_name() else { return false };
-        let Some(inputs) = checkpoint::inputs(&self.old.state) else { return false };
+        let Some(inputs) = self.old.state.inputs.as_ref() else { return false };
         self.omits_name
             && !has_generated_name(spec, self.urn, inputs)
             && inputs.get(spec.property).is_some_and(|name| Some(name) != news.get(spec.property))
@@ -107,7 +106,7 @@ impl Candidate<'_> {
     /// Whether the provider generated the original's name, and the program still omits it.
     fn has_generated_name(self) -> bool {
         let Some(spec) = self.resource_type.auto_name() else { return false };
-        let Some(inputs) = checkpoint::inputs(&self.old.state) else { return false };
+        let Some(inputs) = self.old.state.inputs.as_ref() else { return false };
         self.omits_name && has_generated_name(spec, self.urn, inputs)
     }
 
@@ -115,7 +114,7 @@ impl Candidate<'_> {
     fn has_parent_taken_back(self, steps: &Steps) -> bool {
         let resource = self.resource_type.resource;
         let own_name = resource.auto_name().map(|spec| spec.property);
-        let inputs = checkpoint::inputs(&self.old.state).into_iter().flatten();
+        let inputs = self.old.state.inputs.as_ref().into_iter().flatten();
         inputs
             .filter(|(name, _)| resource.create_only().contains(name) && own_name != Some(name))
             .any(|(_, input)| input.unsecret().as_str().is_some_and(|reference| steps.is_taken_back(reference)))
@@ -143,7 +142,7 @@ impl Candidate<'_> {
         // For each unique id or creation time, whether it is equal. `None` if one side is unknown.
         let mut agreement: Vec<Option<bool>> = stamps
             .filter(|(name, value)| is_stamp(name, value))
-            .map(|(name, value)| old.state.get(name).map(|old| old.unsecret() == value))
+            .map(|(name, value)| old.state.outputs.get(name).map(|old| old.unsecret() == value))
             .collect();
         if let Some(stamp) = &old.stamp {
             let live = clients.services.creation_stamp(resource_type.cfn_type(), &old.id).await;
@@ -164,18 +163,18 @@ impl Candidate<'_> {
     /// Whether the writable properties equal the last read. Tags and shared lists are skipped: other resources change them.
     fn is_unchanged(self, live: Map) -> bool {
         let resource_type = self.resource_type;
-        let parse = || StoredState::parse(resource_type, &self.old.state, None);
+        let parse = || StoredState::of(resource_type, self.old.state.clone(), None);
         let before = parse();
         let (after, ..) = parse().refreshed(live);
-        let reset = ignore::reset(self.ignore_changes, before.outputs(), after.outputs());
-        let after = reset.as_ref().unwrap_or(after.outputs());
+        let reset = ignore::reset(self.ignore_changes, &before.outputs, &after.outputs);
+        let after = reset.as_ref().unwrap_or(&after.outputs);
         let is_shared = |name: &str| {
             resource_type.resource.tags().is_some_and(|tags| tags.property == name)
                 || shared_lists::of(resource_type.cfn_type())
                     .any(|list| list.path.split('/').next().is_some_and(|top| top.eq_ignore_ascii_case(name)))
         };
         let mut writable = resource_type.properties().iter().filter(|it| it.input() && !is_shared(it.name()));
-        writable.all(|property| match (before.outputs().get(property.name()), after.get(property.name())) {
+        writable.all(|property| match (before.outputs.get(property.name()), after.get(property.name())) {
             (Some(old), Some(new)) => is_equivalent(old, new, Object::of(resource_type).place(property)),
             (old, new) => old.or(new).is_none_or(|value| value.unsecret().is_null()),
         })

@@ -48,7 +48,7 @@ impl Stack<'_> {
             return false;
         }
         let message = format!("{LABEL}{}", serde_json::json!(verdict));
-        (self.clients)(self.region).cloud.warn(urn.as_str(), &message).await;
+        self.host.clients(self.region).cloud.warn(urn.as_str(), &message).await;
         true
     }
 }

@@ -12,10 +12,10 @@ const QUIET_PERIOD: Duration = Duration::from_secs(2);
 
 /// Counts the questions of a run.
 #[derive(Default)]
-pub(super) struct Questions(watch::Sender<u64>);
+pub(crate) struct Questions(watch::Sender<u64>);
 
 impl Questions {
-    pub(super) fn note_activity(&self) {
+    pub(crate) fn note_activity(&self) {
         self.0.send_modify(|_| {});
     }
 

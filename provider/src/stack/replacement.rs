@@ -14,21 +14,22 @@
 use std::collections::BTreeSet;
 
 use aws::config::consent;
-use aws::journal::claims::Fact;
 use lifecycle::diagnostics::commands::Pulumi;
 use lifecycle::diagnostics::manual::Topic;
-use lifecycle::inputs::autoname::origin::NameOrigin;
 use lifecycle::model::existence;
-use lifecycle::model::requests::{DiffRequest, DiffResult, Failure};
+use lifecycle::model::writes::missing_snapshot;
 use lifecycle::operations::advice::data;
-use lifecycle::state::checkpoint;
-use lifecycle::step::{DiffKind, Planned, Replacement, Seen, Step, missing_snapshot};
+use lifecycle::requests::{DiffRequest, DiffResult, Failure};
+use lifecycle::state::entry::StateEntry;
+use lifecycle::step::DiffKind;
 use value::{Map, Urn, Value};
 
 use super::data_loss::{Refusal, unreviewed};
 use super::plan_check::Verdict;
+use super::steps::{Planned, Replacement, Seen};
 use super::tables::Loss;
-use super::{Entry, Stack, refused};
+use super::{Entry, Stack};
+use crate::claims::Fact;
 use crate::resources::Kind;
 
 impl Stack<'_> {
@@ -42,10 +43,10 @@ impl Stack<'_> {
         result: &mut DiffResult,
     ) -> Result<(), Failure> {
         let urn = &entry.urn;
-        let Some(record) = entry.record(&request.olds) else { return Ok(()) };
+        let Some(record) = entry.record(&request.state) else { return Ok(()) };
         let is_unknown = |name: &String| request.news.get(name).is_some_and(Value::contains_unknown);
         let is_program = kind == DiffKind::Program;
-        let findings = if is_program && result.delete_before_replace { self.step(urn, findings) } else { Vec::new() };
+        let findings = if is_program && result.delete_before_replace { self.findings(urn) } else { Vec::new() };
 
         if result.replaces.is_empty() {
             if is_program && self.records.claims.is_engine() {
@@ -88,7 +89,7 @@ impl Stack<'_> {
         if record.class.is_none() || record.is_unfinished || has_consent {
             return Ok(());
         }
-        result.warnings.extend(entry.emptying_warning(&request.olds));
+        result.warnings.extend(entry.emptying_warning(&request.state));
         let is_guarded = record.class.is_some_and(|class| self.needs_consent(urn, class, Loss::Replacement));
         if is_uncertain && is_guarded {
             result.warnings.push(format!(
@@ -170,7 +171,7 @@ impl Stack<'_> {
 
     async fn judge_without_diff(self, kind: Kind, urn: &Urn, olds: &Map) -> Result<(), Failure> {
         let Some(type_name) = kind.declared_type(olds) else { return Ok(()) };
-        let class = existence::class(type_name, checkpoint::inputs_or_all(olds));
+        let class = existence::class(type_name, olds);
         let Some(class) = class.filter(|class| self.needs_consent(urn, *class, Loss::Replacement)) else {
             return Ok(());
         };
@@ -201,13 +202,13 @@ impl Stack<'_> {
             stack: self.records.claims.deployed_stack(),
         }))
     }
-}
 
-/// The findings of the step's Check that also apply to a replacement, which gets a new generated name.
-fn findings(step: &mut Step) -> Vec<String> {
-    let generated = step.name.as_ref().filter(|name| name.origin != NameOrigin::Program);
-    let findings = std::mem::take(&mut step.findings).into_iter();
-    findings.filter(|it| generated.is_none_or(|name| name.property != it.property)).map(|it| it.reason).collect()
+    /// The findings of the step's Check that also apply to a replacement, which gets a new generated name.
+    fn findings(self, urn: &Urn) -> Vec<String> {
+        let (generated, findings) =
+            (self.generated_name(urn), self.step(urn, |step| std::mem::take(&mut step.findings)));
+        findings.into_iter().filter(|it| generated.as_ref() != Some(&it.property)).map(|it| it.reason).collect()
+    }
 }
 
 fn invalid_successor(urn: &Urn, action: &str, findings: &[String]) -> Failure {
@@ -216,7 +217,7 @@ fn invalid_successor(urn: &Urn, action: &str, findings: &[String]) -> Failure {
         |wildcard| format!(".\n  {wildcard}"),
         |command| format!(", or else set the resource option `deleteBeforeReplace` and run:\n    {command}"),
     );
-    refused(format!(
+    Failure::refused(format!(
         "{action} by deleting it first, but AWS is likely to reject the new resource:\n    {}\n  \
          next step: correct the input. If AWS does accept it, list its rule in `ignoreRules`{force}{}",
         findings.join("\n    "),
@@ -229,10 +230,10 @@ impl Entry {
     ///
     /// This needs a replacement that a changed input causes, not `--replace` or a resource option. It relies on the
     /// state, which has neither the resource's contents nor a protection that was turned on since the last read.
-    pub(super) fn late_rejection(&self, outputs: &Map) -> Option<String> {
-        let (condition, step) = match existence::deletion_protection(outputs) {
+    pub(super) fn late_rejection(&self, state: &StateEntry) -> Option<String> {
+        let (condition, step) = match existence::deletion_protection(&state.outputs) {
             Some(name) => (format!("because of the deletion protection in `{name}`"), "turn that off directly in AWS"),
-            None if existence::must_be_empty(self.type_name.as_deref()?) && !self.is_to_be_emptied(outputs) => {
+            None if existence::must_be_empty(self.type_name.as_deref()?) && !self.is_to_be_emptied(state) => {
                 ("unless it is empty".to_owned(), "empty it")
             }
             None => return None,

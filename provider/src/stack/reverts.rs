@@ -6,30 +6,27 @@
 
 use aws::clock;
 use aws::config::region::is_same;
-use aws::journal::claims::{Claim, Fact, Key};
-use lifecycle::Lifecycle;
 use lifecycle::change::plan::replacement::deletes_first;
 use lifecycle::cloud::CloudControl as _;
 use lifecycle::diagnostics::commands::Pulumi;
 use lifecycle::diagnostics::manual::Topic;
 use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::inputs::autoname::origin::NameOrigin;
 use lifecycle::model::existence;
-use lifecycle::model::requests::{
-    CheckResult, Code, CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, UpdateRequest,
-};
+use lifecycle::model::requests::{CheckResult, Code};
 use lifecycle::model::resource_type::ResourceType;
 use lifecycle::operations::advice::collision;
-use lifecycle::state::checkpoint;
-use lifecycle::state::stored::annotations::{self, Predecessor};
-use lifecycle::step::{Namesake, Planned, Step};
+use lifecycle::records::Namesake;
+use lifecycle::requests::{CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, UpdateRequest};
+use lifecycle::state::entry::{Predecessor, StateEntry};
 use value::{Map, Urn};
 
 use super::original::{self, Candidate};
 use super::plan_check::Verdict;
+use super::steps::{Planned, Step};
 use super::tables::{self, Obstacle, Revert};
-use super::{Entry, Stack, location, refused};
-use crate::resources::Kind;
+use super::{Entry, Stack, location};
+use crate::claims::{Claim, Fact, Key};
+use crate::resources::{Implementation, Kind};
 
 impl Stack<'_> {
     /// Plans the take-back of an original that the program's inputs fit, or else records the originals that they may mean.
@@ -47,7 +44,7 @@ impl Stack<'_> {
         let is_replacement = !result.replaces.is_empty();
         // An ignored value is no reason for a replacement.
         let ignored = if is_replacement { &request.ignore_changes[..] } else { &[] };
-        let mut fitting = self.fitting(resource_type, &entry.urn, &request.news, &plan.earlier, ignored);
+        let mut fitting = self.fitting(resource_type, &entry.urn, &request.news, &plan.predecessors, ignored);
         let mut unnamed = Vec::new();
         if !is_replacement {
             // Skip an original that already matched the program when its replacement was created.
@@ -84,26 +81,26 @@ impl Stack<'_> {
         plan.take_back = Some(old);
     }
 
-    /// Stores the plan for the step's later calls. With `outputs`, it records the entry as an original if a revert would
+    /// Stores the plan for the step's later calls. With `state`, it records the entry as an original if a revert would
     /// collide with it or lose its data.
-    pub(super) fn remember(self, entry: &Entry, outputs: Option<&Map>, mut plan: Planned) {
+    pub(super) fn remember(self, entry: &Entry, state: Option<&StateEntry>, mut plan: Planned) {
         let Kind::Standard(resource_type) = entry.kind else { return self.step(&entry.urn, |step| step.planned(plan)) };
         let resource = resource_type.resource;
-        let is_needed = |outputs: &&Map| {
-            existence::holds_data(resource.cfn_type(), checkpoint::inputs_or_all(outputs))
-                || checkpoint::inputs(outputs).is_some_and(|inputs| deletes_first(resource, &entry.urn, inputs, inputs))
+        let is_needed = |state: &&StateEntry| {
+            existence::holds_data(resource.cfn_type(), state.inputs_or_outputs())
+                || state.inputs.as_ref().is_some_and(|inputs| deletes_first(resource, &entry.urn, inputs, inputs))
         };
-        plan.current = outputs.filter(is_needed).map(|outputs| Predecessor {
+        plan.current = state.filter(is_needed).map(|state| Predecessor {
             id: entry.id.clone(),
             region: entry.region.clone(),
-            state: outputs.clone(),
+            state: state.clone(),
             stamp: None,
             replaced_at: clock::now(),
             is_superseded: false,
         });
-        let earlier = plan.earlier.iter().map(|old| (old, Some(entry.id.clone())));
+        let earlier = plan.predecessors.iter().map(|old| (old, Some(entry.id.clone())));
         for (old, replaced_by) in earlier.chain(plan.current.iter().map(|old| (old, None))) {
-            if let Some(inputs) = checkpoint::inputs(&old.state)
+            if let Some(inputs) = old.state.inputs.as_ref()
                 && self.is_here(resource_type, old)
             {
                 let namesake = Namesake { urn: entry.urn.clone(), id: old.id.clone(), replaced_by };
@@ -122,7 +119,7 @@ impl Stack<'_> {
         mut plan: Planned,
         checked: &CheckResult,
     ) -> Result<Option<Map>, Failure> {
-        let fitting = self.fitting(resource_type, urn, &checked.inputs, &plan.earlier, &plan.ignore_changes);
+        let fitting = self.fitting(resource_type, urn, &checked.inputs, &plan.predecessors, &plan.ignore_changes);
         if plan.take_back.is_none() && checked.failures.is_empty() {
             plan.take_back = self.cancelable(self.find_original(&fitting, &plan.id)).await??;
         }
@@ -139,35 +136,35 @@ impl Stack<'_> {
              resources stay in AWS outside the state, so import or delete them.",
             old.id
         );
-        (self.clients)(self.region).cloud.warn(urn.as_str(), &Secrets::of([&old.state]).hide(warning)).await;
+        self.host.clients(self.region).cloud.warn(urn.as_str(), &Secrets::of(old.state.maps()).hide(warning)).await;
         self.report(urn, Verdict::taken_back(urn, &old.id)).await;
-        Ok(checkpoint::inputs(&old.state).cloned())
+        Ok(old.state.inputs)
     }
 
-    /// Creates the resource, or updates the original that Check has chosen. `previous` receives the states that the new
+    /// Creates the resource, or updates the original that Check has chosen. `predecessors` receives the states that the new
     /// one must keep for a revert.
-    pub(crate) async fn create(
+    pub(super) async fn create_or_take_back(
         self,
         resource_type: ResourceType,
-        lifecycle: Lifecycle<'_>,
+        implementation: Implementation<'_>,
         request: CreateRequest,
-        previous: &mut Vec<Predecessor>,
+        predecessors: &mut Vec<Predecessor>,
     ) -> Result<CreateResult, Failure> {
-        let clients = (self.clients)(self.region);
-        let forced = |step: &Step| Planned { earlier: step.originals.clone(), ..Planned::default() };
+        let (lifecycle, clients) = (implementation.lifecycle(resource_type), self.host.clients(self.region));
+        let forced = |step: &Step| Planned { predecessors: step.predecessors.clone(), ..Planned::default() };
         let plan = match request.preview {
             true => Planned::default(),
             false => self.step(&request.urn, |step| step.plan().unwrap_or_else(|| forced(step))),
         };
 
         if let Some(mut old) = plan.current {
-            let clients = (self.clients)(&old.region);
+            let clients = self.host.clients(&old.region);
             let stamp = Box::pin(clients.services.creation_stamp(resource_type.cfn_type(), &old.id));
             old.stamp = self.cancellation.run_until_cancelled(stamp).await.flatten();
-            previous.push(old);
+            predecessors.push(old);
         }
-        previous.extend(plan.earlier);
-        for old in previous.iter_mut() {
+        predecessors.extend(plan.predecessors);
+        for old in predecessors.iter_mut() {
             let alone = std::slice::from_ref(&*old);
             old.is_superseded = !self.fitting(resource_type, &request.urn, &request.properties, alone, &[]).is_empty();
         }
@@ -176,18 +173,18 @@ impl Stack<'_> {
             return lifecycle.create(request, &clients.cloud).await;
         };
         if !self.records.claims.add(Key::new(resource_type.cfn_type(), self.region, &id), Claim::Created) {
-            return Err(refused(format!(
+            return Err(Failure::refused(format!(
                 "the old resource {id} cannot be taken back into the stack, because {}.\n  \
                  next step: make one of them writable, then retry.",
                 reason(Obstacle::Unclaimed)
             )));
         }
-        annotations::mark_claimed_at(&mut state, clock::now());
+        state.claim_at(clock::now());
 
         let update = UpdateRequest {
             id: id.clone(),
             urn: request.urn,
-            olds: state.clone(),
+            state: state.clone(),
             news: request.properties,
             old_inputs: None,
             ignore_changes: plan.ignore_changes,
@@ -195,12 +192,9 @@ impl Stack<'_> {
             preview: false,
         };
         match Box::pin(lifecycle.update(update, &clients.cloud)).await {
-            Ok(properties) => Ok(CreateResult { id, properties }),
+            Ok(state) => Ok(CreateResult { id, state }),
             // The resource must become the current one, or its old entry would delete it.
-            Err(Failure::Refused { message, .. }) => {
-                let inputs = checkpoint::inputs(&state).cloned().unwrap_or_default();
-                Err(Failure::InitFailed { id, properties: state, inputs, message })
-            }
+            Err(Failure::Refused { message, .. }) => Err(Failure::partial(id, state, message)),
             Err(failure) => Err(failure),
         }
     }
@@ -213,7 +207,7 @@ impl Stack<'_> {
         earlier: &'a [Predecessor],
         ignore_changes: &'a [String],
     ) -> Vec<Candidate<'a>> {
-        let omits_name = self.step(urn, |step| step.name.as_ref().is_some_and(|it| it.origin != NameOrigin::Program));
+        let omits_name = self.generated_name(urn).is_some();
         let candidates = earlier.iter().map(|old| Candidate { resource_type, urn, old, omits_name, ignore_changes });
         candidates.filter(|candidate| candidate.fits(news)).collect()
     }
@@ -261,19 +255,19 @@ impl Stack<'_> {
     }
 
     /// Records that the state has this entry, which proves that it may be taken back.
-    pub(crate) fn note_refresh(self, entry: &Entry, created_at: Option<f64>) {
+    pub(super) fn note_refresh(self, entry: &Entry, created_at: Option<f64>) {
         if let Kind::Standard(resource_type) = entry.kind
             && self.is_deployment()
         {
             let key = Key::new(resource_type.cfn_type(), &entry.region, &entry.id);
-            self.records.claims.announce(Fact::refreshed(&key, self.account, created_at));
+            self.records.claims.announce(Fact::refreshed(&key, self.account(), created_at));
         }
     }
 
     /// Handles an entry that a refresh drops. Its originals stay available to a Create later in this run. Returns a warning
     /// for each one that holds data.
-    pub(crate) fn dropped(self, mut entry: Entry) -> Vec<String> {
-        let earlier = std::mem::take(&mut entry.annotations.previous);
+    pub(super) fn dropped(self, mut entry: Entry) -> Vec<String> {
+        let earlier = std::mem::take(&mut entry.placement.predecessors);
         let warning = |original: &Predecessor| {
             format!(
                 "this resource leaves the state, so the provider forgets that it replaced {0}.\n  \
@@ -285,7 +279,7 @@ impl Stack<'_> {
         };
         let warnings = earlier.iter().filter(|original| entry.holds_data(&original.state)).map(warning).collect();
         if self.is_deployment() && !earlier.is_empty() {
-            self.remember(&entry, None, Planned { earlier, may_revert: true, ..Planned::default() });
+            self.remember(&entry, None, Planned { predecessors: earlier, may_revert: true, ..Planned::default() });
         }
         warnings
     }

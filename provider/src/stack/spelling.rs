@@ -14,14 +14,14 @@
 //! An entry that holds data also claims its own ARN, which any spelling and even another type of the same resource share.
 //! In any other case, the Delete of an old entry deletes the resource that the new entry manages under the other spelling.
 
-use aws::journal::claims::Key;
 use aws::partition::Partition;
 use lifecycle::model::existence;
+use lifecycle::state::entry::StateEntry;
 use metadata::view::Resource;
-use value::Map;
 
 use super::location::own_arn;
 use super::{Entry, Stack};
+use crate::claims::Key;
 use crate::resources::Kind;
 
 /// The account in which a name is meant.
@@ -36,24 +36,23 @@ enum Account<'a> {
 
 impl Stack<'_> {
     /// The keys under which another entry may have the same resource.
-    pub(super) fn other_keys(self, entry: &Entry, outputs: &Map) -> impl Iterator<Item = Key> + use<> {
+    pub(super) fn other_keys(self, entry: &Entry, state: &StateEntry) -> impl Iterator<Item = Key> + use<> {
         // An unreviewed type may be a policy or a setting, whose identifier is the ARN of its parent.
         let is_known_to_hold_data = |name: &&str| existence::is_stateful(name) && existence::is_reviewed(name);
         let stateful = entry.type_name.as_deref().filter(is_known_to_hold_data);
         // In a composite identifier, the ARN may be that of a parent.
-        let arn =
-            stateful.and_then(|type_name| own_arn(type_name, &entry.id, outputs)).filter(|arn| !arn.contains('|'));
-        self.other_key(entry, outputs).into_iter().chain(arn.map(|arn| Key::new("", "", arn)))
+        let arn = stateful.and_then(|type_name| own_arn(type_name, &entry.id, state)).filter(|arn| !arn.contains('|'));
+        self.other_key(entry, state).into_iter().chain(arn.map(|arn| Key::new("", "", arn)))
     }
 
     /// The key of the entry's identifier in its other spelling, if it has one.
-    fn other_key(self, entry: &Entry, outputs: &Map) -> Option<Key> {
+    fn other_key(self, entry: &Entry, state: &StateEntry) -> Option<Key> {
         let Kind::Standard(resource_type) = entry.kind else { return None };
         let type_name = resource_type.resource.cfn_type();
         let part = existence::name_or_arn_part(type_name)?;
-        let account = match self.account {
+        let account = match self.account() {
             Some(account) => Account::Caller(account),
-            None => Account::Owner(own_arn(type_name, "", outputs)?.split(':').nth(4)?),
+            None => Account::Owner(own_arn(type_name, "", state)?.split(':').nth(4)?),
         };
         let id = respelled(resource_type.resource, part, &entry.id, &entry.region.to_lowercase(), account)?;
         Some(Key::new(type_name, &entry.region, &id))

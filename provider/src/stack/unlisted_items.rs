@@ -4,7 +4,8 @@ use aws::config::{Frontend, UNLISTED_ITEMS};
 use lifecycle::diagnostics::commands::{Argument, Pulumi};
 use lifecycle::diagnostics::manual::Topic;
 use lifecycle::model::ignore_changes::IgnoreChanges;
-use lifecycle::state::stored::listed::{Item, Lists};
+use lifecycle::state::entry::StateEntry;
+use lifecycle::state::stored::listed::Item;
 use sha2::{Digest as _, Sha256};
 use value::{Map, Urn};
 
@@ -15,27 +16,27 @@ const MAX_NAME_LENGTH: usize = 60;
 
 /// The result of applying the user's answers to a state.
 #[derive(Default)]
-pub(crate) struct Answered {
+pub(super) struct Answered {
     /// Whether an update must store the state, even if nothing else changes.
-    pub(crate) is_changed: bool,
+    pub(super) is_changed: bool,
     /// The error that asks about the other items.
-    pub(crate) question: Option<String>,
+    pub(super) question: Option<String>,
 }
 
 impl Stack<'_> {
     /// `assumed` stands in for a missing answer, and says whether the item stays.
-    pub(crate) fn apply_answers(
+    pub(super) fn apply_answers(
         self,
         kind: Kind,
         urn: &Urn,
-        olds: &mut Map,
+        state: &mut StateEntry,
         news: &Map,
         ignored: &[String],
         assumed: Option<bool>,
     ) -> Answered {
         let mut open = Vec::new();
-        let mut settle = |cfn_type: &str, outputs: &mut Map, news: &Map, ignored: &[String]| {
-            Lists { cfn_type, outputs }.settle(news, &IgnoreChanges::parse(ignored), |item| {
+        let mut settle = |cfn_type: &str, state: &mut StateEntry, news: &Map, ignored: &[String]| {
+            state.settle_lists(cfn_type, news, &IgnoreChanges::parse(ignored), |item| {
                 let key = key(urn, &item);
                 let answer = self.settings.unlisted_items.get(&key).copied();
                 open.extend(
@@ -49,10 +50,10 @@ impl Stack<'_> {
             // Other callers than the engine have no refresh by another provider.
             _ if !self.records.claims.is_engine() => false,
             Kind::Standard(it) if it.has_exclusive_lists() => false,
-            Kind::Standard(it) => settle(it.cfn_type(), olds, news, ignored),
+            Kind::Standard(it) => settle(it.cfn_type(), state, news, ignored),
             // Its update compares every input if the plan is empty, so it waits for one that has an edit.
             Kind::Extension(_) => {
-                extension::with_flat_state(olds, news, |cfn_type, outputs, news| settle(cfn_type, outputs, news, &[]));
+                extension::with_flat_state(state, news, |cfn_type, state, news| settle(cfn_type, state, news, &[]));
                 false
             }
             Kind::Custom | Kind::Object => false,

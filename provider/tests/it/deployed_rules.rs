@@ -1,7 +1,8 @@
 //! Check reports a finding only if the old inputs did not have it.
 
 use lifecycle::Absence;
-use lifecycle::model::requests::{CheckRequest, Settings};
+use lifecycle::model::requests::Settings;
+use lifecycle::requests::CheckRequest;
 use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;

@@ -7,9 +7,10 @@ use lifecycle::change::plan::Plan;
 use lifecycle::cloud::classify::ErrorClass;
 use lifecycle::cloud::event::{Event, Hook, Status};
 use lifecycle::cloud::{CloudError, CloudErrorKind, CreateFailure};
-use lifecycle::model::requests::{Code, CreateRequest, Failure};
+use lifecycle::model::requests::Code;
 use lifecycle::operations::advice;
 use lifecycle::operations::advice::collision::Facts;
+use lifecycle::requests::CreateRequest;
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
 use metadata::view::Resource;
@@ -18,6 +19,7 @@ use serde_json::{Value as Json, json};
 use crate::support::calls::create;
 use crate::support::fake_cloud::{FakeCloud, service_error};
 use crate::support::models::*;
+use crate::support::stored::Failure;
 use crate::support::values::{props, urn};
 
 fn thing() -> Resource {

@@ -6,7 +6,8 @@ use lifecycle::Lifecycle;
 use lifecycle::inputs::validate::Schema;
 use lifecycle::model::convert::to_cfn;
 use lifecycle::model::place::Object;
-use lifecycle::model::requests::{CheckRequest, CheckResult, DiffRequest, Settings};
+use lifecycle::model::requests::{CheckResult, Settings};
+use lifecycle::requests::CheckRequest;
 use lowering::compat::baseline::Baseline;
 use lowering::compat::behavior::Behavior;
 use lowering::compat::changes::{Base, Changes, Impact, Review};
@@ -19,6 +20,7 @@ use serde_json::{Value as Json, json};
 
 use crate::support::calls::diff;
 use crate::support::rng::Random;
+use crate::support::stored::DiffRequest;
 use crate::support::values::{props, state, urn};
 
 const CAGE: &str = "aws-native:zoo:Cage";

@@ -70,7 +70,7 @@ fn suppresses_the_same_diffs_as_the_go_provider() {
             continue;
         }
         let (inputs, mut live) = (decoded(&request["old_inputs"]), decoded(&request["olds"]));
-        live.remove(lifecycle::state_keys::INPUTS);
+        live.remove("__inputs");
         if refresh(resource, &inputs, &live, &live).inputs == inputs {
             explained += 1;
             continue;

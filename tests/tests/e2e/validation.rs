@@ -3,7 +3,8 @@
 use cfn::bundle::Bundle;
 use lifecycle::Lifecycle;
 use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::{CheckRequest, Settings};
+use lifecycle::model::requests::Settings;
+use lifecycle::requests::CheckRequest;
 use serde_json::Value as Json;
 use value::{Map, Urn};
 

@@ -35,7 +35,7 @@ use super::retry::new_roles::NewRoles;
 use super::retry::siblings::Siblings;
 use crate::config::DEFAULT_MAX_ATTEMPTS;
 use crate::rate_limit::{self, RateLimiter};
-use crate::records::RunRecords;
+use crate::records::ClientRecords;
 
 /// The timeout of optional calls, such as a read after a failure or a cancellation after the deadline.
 pub(super) const BEST_EFFORT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -55,7 +55,7 @@ pub struct Client<A> {
     pub(super) shutdown: CancellationToken,
     pub(super) attempts: Attempts,
     pub(super) jitter: fn() -> f64,
-    pub(super) records: Arc<RunRecords>,
+    pub(super) records: Arc<ClientRecords>,
     pub(super) verify_deletes: bool,
     pub(super) rate_limiter: RateLimiter,
     /// Each wait holds a clone, so that the reference count gives the number of requests being polled.
@@ -159,7 +159,7 @@ impl<A: Api> Client<A> {
 
     /// Sets the records of the run, whose journal keeps the creates.
     #[must_use]
-    pub fn with_records(self, records: Arc<RunRecords>) -> Self {
+    pub fn with_records(self, records: Arc<ClientRecords>) -> Self {
         Self { records, ..self }
     }
 

@@ -20,7 +20,7 @@ impl<A: Api> Client<A> {
     /// See [`lifecycle::cloud::CloudControl::may_read_again`].
     pub(super) async fn pause_before_reread(&self, repeats: usize) -> bool {
         // Only a deployment is made to wait. Other callers get one immediate repeat.
-        let pauses = if self.records.claims.is_deployment() { &backoff::READ_WINDOW[..2] } else { &[Duration::ZERO] };
+        let pauses = if self.records.is_deployment() { &backoff::READ_WINDOW[..2] } else { &[Duration::ZERO] };
         let Some(pause) = pauses.get(repeats) else { return false };
         self.cancellation.run_until_cancelled(sleep(*pause)).await.is_some()
     }

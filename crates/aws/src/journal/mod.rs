@@ -30,13 +30,13 @@ use files::Files;
 pub use location::Place;
 
 mod cache;
-pub mod claims;
 pub(crate) mod decide;
 pub(crate) mod entry;
 mod events;
 mod files;
 pub mod location;
 mod lock;
+pub mod shared;
 mod unconfirmed;
 pub mod uploads;
 pub mod warned;
@@ -232,7 +232,7 @@ impl Journal {
     }
 
     /// Ends the run. Returns warnings about resources that the state may lack, each once.
-    pub(crate) fn finish(&self) -> Vec<String> {
+    pub fn finish(&self) -> Vec<String> {
         let Some(mut cache) = self.cache() else { return Vec::new() };
         let was_finished = std::mem::replace(&mut cache.finished, true);
         let unrecorded = cache.answered.take_unrecorded();

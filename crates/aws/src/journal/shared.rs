@@ -11,10 +11,10 @@ use std::path::{Path, PathBuf};
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
 
-use super::super::files;
-use super::super::lock::{Locked, Target};
-use super::digest;
+use super::files;
+use super::lock::{Locked, Target};
 
 const EXTENSION: &str = "claims";
 
@@ -34,7 +34,7 @@ impl Caller {
     }
 
     /// The caller of the lines that are meant for every process. No provider has it.
-    pub(super) fn any() -> Self {
+    pub fn any() -> Self {
         Self { endpoint: String::new(), account: Some(String::new()), credentials: None }
     }
 
@@ -48,7 +48,7 @@ impl Caller {
 }
 
 #[derive(Debug)]
-pub(super) struct Shared {
+pub struct Shared {
     journal: Option<PathBuf>,
     temporary: PathBuf,
     /// The start of the names of this run's files.
@@ -61,25 +61,25 @@ pub(super) struct Shared {
 }
 
 impl Shared {
-    pub(super) fn new(journal: Option<PathBuf>, engine: &str, caller: Caller) -> Self {
+    pub fn new(journal: Option<PathBuf>, engine: &str, caller: Caller) -> Self {
         let run = digest(&[engine]);
         let temporary = std::env::temp_dir().join(format!("pulumi-aws-native-{run}"));
         Self { journal, temporary, run, caller, own: None, offsets: HashMap::new() }
     }
 
     /// Records the result of a late lookup, which must precede the first claim.
-    pub(super) fn set_account(&mut self, account: &str) {
+    pub fn set_account(&mut self, account: &str) {
         self.caller.account = Some(digest(&[account]));
     }
 
     /// Appends a line, and returns whether that succeeded.
-    pub(super) fn publish(&mut self, line: &impl Serialize) -> bool {
+    pub fn publish(&mut self, line: &impl Serialize) -> bool {
         let line = serde_json::to_string(line).ok();
         self.file().zip(line).is_some_and(|(file, line)| file.write_all((line + "\n").as_bytes()).is_ok())
     }
 
     /// This process's file, whose first line is the caller.
-    pub(super) fn file(&mut self) -> Option<&mut File> {
+    pub fn file(&mut self) -> Option<&mut File> {
         if self.own.is_none() {
             // Listing removes the files of killed processes.
             self.running();
@@ -90,7 +90,7 @@ impl Shared {
     }
 
     /// Returns the lines that other processes have published since the last call.
-    pub(super) fn receive<T: DeserializeOwned>(&mut self) -> Vec<T> {
+    pub fn receive<T: DeserializeOwned>(&mut self) -> Vec<T> {
         let of_run =
             |path: &PathBuf| path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(&self.run));
         let paths: Vec<_> = self.running().into_iter().filter(of_run).collect();
@@ -152,4 +152,8 @@ impl Drop for Shared {
             let _ = folder.map(fs::remove_dir);
         }
     }
+}
+
+pub fn digest(parts: &[&str]) -> String {
+    hex::encode(&Sha256::digest(parts.join("\0"))[..16])
 }

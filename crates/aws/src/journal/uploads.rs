@@ -44,7 +44,7 @@ pub struct Record {
 }
 
 impl Uploads {
-    pub(crate) fn new(journal: Option<&Path>, place: &Place) -> Self {
+    pub fn new(journal: Option<&Path>, place: &Place) -> Self {
         Self {
             folder: journal.map(|journal| journal.join("uploads")),
             place: place.clone(),

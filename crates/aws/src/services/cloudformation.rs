@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use lifecycle::model::requests::Failure;
+use lifecycle::requests::Failure;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 

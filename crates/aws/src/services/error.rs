@@ -7,7 +7,8 @@ use aws_smithy_types::error::ErrorMetadata;
 use lifecycle::cloud::{CloudError, CloudErrorKind, status};
 use lifecycle::diagnostics::hints::CHECK_NETWORK;
 use lifecycle::diagnostics::manual::{Advice, Topic};
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::Failure;
 use quick_xml::events::Event;
 use serde::Deserialize;
 

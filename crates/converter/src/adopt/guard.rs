@@ -47,8 +47,7 @@ pub(crate) fn declaration(name: String, at: Location) -> Resource {
 pub(crate) fn import(name: String, data: Map) -> Option<Import> {
     let mut inputs: Map = INPUTS.iter().map(|(name, value)| ((*name).to_owned(), (*value).into())).collect();
     inputs.insert(PROPERTIES.to_owned(), Map::new().into());
-    let Adopted { inputs, mut outputs } = Adopted::custom_resource(inputs, ID, data.into(), "")?;
     // It belongs to no region.
-    outputs.remove("__region");
+    let (inputs, outputs) = Adopted::custom_resource(inputs, ID, data.into(), None)?.encode();
     Some(Import { token: CUSTOM_RESOURCE.to_owned(), name, id: Some(ID.to_owned()), parent: None, inputs, outputs })
 }

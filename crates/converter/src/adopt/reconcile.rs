@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use lifecycle::model::detector::{self, Detector};
 use lifecycle::model::place::{Object, Shape};
 use lifecycle::model::requests::Settings;
-use lifecycle::state::checkpoint;
 use provider::adopted::Adopted;
 use value::{Map, PropertyPath, Segment, Value};
 
@@ -247,7 +246,7 @@ impl Reconciler<'_> {
 
         self.add_entry(resource, context, Outcome::Imported(Imported::new(&inputs, Vec::new(), Vec::new())));
         let (data, region) = (scope.unknowns.data(&resource.name), description.account().region);
-        if let Some(state) = Adopted::custom_resource(inputs, &member.physical_id, data, &region) {
+        if let Some(state) = Adopted::custom_resource(inputs, &member.physical_id, data, Some(&region)) {
             self.add_import(
                 CUSTOM_RESOURCE,
                 qualified(context.parent, &resource.name),
@@ -344,11 +343,10 @@ impl Reconciler<'_> {
 
     fn add_import(&mut self, token: &str, name: String, state: Option<(&String, Adopted)>, context: &Context<'_>) {
         let (id, state) = state.unzip();
-        let (inputs, outputs) = state.map(|state| (state.inputs, state.outputs)).unwrap_or_default();
-        // Only the checkpoint has the secret inputs.
-        let complete = checkpoint::inputs(&outputs).unwrap_or(&inputs);
-        let is_public = |id: &&String| !context.scope.unknowns.leaks(id) && !has_secret_input(id, complete);
+        let is_secret = |id: &str| state.as_ref().is_some_and(|state| has_secret_input(id, state.checkpoint()));
+        let is_public = |id: &&String| !context.scope.unknowns.leaks(id) && !is_secret(id);
         self.result.public_ids.extend(id.filter(is_public).cloned());
+        let (inputs, outputs) = state.map(Adopted::encode).unwrap_or_default();
         let (token, parent) = (token.to_owned(), context.parent.map(str::to_owned));
         self.result.imports.push(Import { token, name, id: id.cloned(), parent, inputs, outputs });
     }

@@ -153,7 +153,7 @@ fn classify<'r>(
     if declaration.is_custom() {
         let token = declaration.property("ServiceToken").and_then(|token| scope.value(token, &UNKNOWN));
         let inputs = Map::from_iter(token.map(|token| ("serviceToken".to_owned(), token)));
-        return match Adopted::custom_resource(inputs, &member.physical_id, Value::Null, "") {
+        return match Adopted::custom_resource(inputs, &member.physical_id, Value::Null, None) {
             Some(_) => Ok(Some(Finding::Custom)),
             None => Err(obstacle(
                 "its ServiceToken is an SNS topic, or a function that is omitted or unknown",

@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use aws::cloud_control::api::RequestError;
 use aws::{Encoding, Inventory};
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::Failure;
 use serde_json::{Map, Value as Json};
 use tokio::time::timeout;
 

@@ -87,8 +87,9 @@ impl<'a> Builder<'a> {
         let withheld = config::withheld(name, found.resource, &program, &location());
         let (checksum, mut live) = (manifest::checksum(&checked), found.live());
         inputs::mark_secrets(found.resource, &mut live, &|text| self.is_reference(text));
-        let Adopted { inputs, outputs } = Adopted::resource(found.resource, checked, live, &self.discovery.region)
-            .without_secret_inputs(|name| ignored::may_be_ignored(found.type_name(), name));
+        let (inputs, outputs) = Adopted::resource(found.resource, checked, live, &self.discovery.region)
+            .without_secret_inputs(|name| ignored::may_be_ignored(found.type_name(), name))
+            .encode();
         let (token, id) = (found.resource.token().to_owned(), Some(found.identifier.clone()));
         (Import { token, name: name.to_owned(), id, parent: None, inputs, outputs }, checksum, withheld)
     }

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use aws::Inventory;
 use lifecycle::compare::arn::{is_arn, same_resource};
+use lifecycle::state::entry::logged::Whereabouts;
 use metadata::view::Operation;
 use serde::Deserialize;
 use serde_json::Value as Json;
@@ -70,20 +71,10 @@ struct Entry {
     /// It is only read, with `get`.
     #[serde(default)]
     external: bool,
-    outputs: Option<Outputs>,
+    outputs: Option<Whereabouts>,
     #[serde(default)]
     delete: bool,
     urn: String,
-}
-
-/// Any of these can be an encrypted secret.
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Outputs {
-    arn: Json,
-    r#type: Json,
-    #[serde(rename = "__region")]
-    region: Json,
 }
 
 impl States {

@@ -1,7 +1,7 @@
 //! The facts of a create that the state keeps, so that a later run can learn how it ended.
 
+use crate::state::entry::Creation;
 use crate::state::outline::Outline;
-use crate::state::stored::Creation;
 
 /// The facts of a create that its result does not show.
 #[derive(Debug)]

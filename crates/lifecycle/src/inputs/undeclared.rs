@@ -5,7 +5,7 @@ use value::{Map, Value};
 
 use super::python_keys;
 use crate::model::union;
-use crate::state_keys::is_reserved;
+use crate::state::entry::is_reserved;
 
 /// Where inputs come from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

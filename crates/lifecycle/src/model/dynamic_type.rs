@@ -6,8 +6,6 @@ use std::sync::{Mutex, PoisonError};
 use metadata::model;
 use metadata::view::{Properties, Record, Resource, Type};
 
-use crate::model::requests::Failure;
-
 /// Encoded metadata: the string pool and the words.
 type Content = (&'static str, &'static [u32]);
 
@@ -15,8 +13,8 @@ type Content = (&'static str, &'static [u32]);
 static RECORDS: Mutex<BTreeMap<Content, &'static Record>> = Mutex::new(BTreeMap::new());
 
 /// Returns the view of a model whose properties are sorted by name.
-pub fn intern(model: &model::Resource) -> Result<Resource, Failure> {
-    let encoded = metadata::encode(model).map_err(|error| Failure::invalid_argument(error.to_string()))?;
+pub fn intern(model: &model::Resource) -> Result<Resource, metadata::EncodeError> {
+    let encoded = metadata::encode(model)?;
     let mut records = RECORDS.lock().unwrap_or_else(PoisonError::into_inner);
     let known: &BTreeMap<(&str, &[u32]), _> = &records;
     if let Some(record) = known.get(&(encoded.strings.as_str(), encoded.words.as_slice())) {
@@ -28,7 +26,7 @@ pub fn intern(model: &model::Resource) -> Result<Resource, Failure> {
 }
 
 /// Returns the type with CloudFormation's names in place of the SDK's, for comparing two reads.
-pub(crate) fn with_cfn_names(resource: Resource) -> Result<Resource, Failure> {
+pub(crate) fn with_cfn_names(resource: Resource) -> Result<Resource, metadata::EncodeError> {
     let mut model = resource.to_model();
     for properties in model.types.iter_mut().map(|ty| &mut ty.properties).chain([&mut model.properties]) {
         properties.iter_mut().for_each(|property| property.name.clone_from(&property.cfn_name));

@@ -372,7 +372,7 @@ pub fn revealed(members: &Map) -> Map {
 }
 
 /// Returns the non-null value at a `/`-separated path, unwrapping its parents' secrets but not its own.
-pub(crate) fn lookup<'v>(members: &'v Map, path: &str) -> Option<&'v Value> {
+pub fn lookup<'v>(members: &'v Map, path: &str) -> Option<&'v Value> {
     let mut segments = path.split('/');
     let mut value = members.get(segments.next()?)?;
     for segment in segments {

@@ -1,50 +1,10 @@
-//! Requests and responses of the resource lifecycle, independent of the wire format.
+//! The settings of the lifecycle, and the parts of its responses that the rules produce.
 
-use std::time::Duration;
-
-use value::{Map, Urn};
+use value::Map;
 
 use super::tags::{DefaultTags, TagRules};
 
-/// A failed lifecycle request.
-#[derive(Debug, Clone, thiserror::Error)]
-pub enum Failure {
-    /// The request was rejected or failed. The stored state is unchanged.
-    #[error("{message}")]
-    Refused {
-        /// The gRPC status code.
-        code: Code,
-        /// The error message.
-        message: String,
-    },
-    /// A create or update did not complete, but may have taken effect. The engine must record `id` and `properties`.
-    #[error("{message}")]
-    InitFailed {
-        /// The identifier, never empty.
-        id: String,
-        /// Outputs to persist, `__inputs` included.
-        properties: Map,
-        /// Inputs to record: the new inputs after a Create, those known to be applied after an Update, and the
-        /// refreshed ones after a Read.
-        inputs: Map,
-        /// The error message.
-        message: String,
-    },
-}
-
-impl Failure {
-    pub fn invalid_argument(message: impl Into<String>) -> Self {
-        Self::Refused { code: Code::InvalidArgument, message: message.into() }
-    }
-}
-
-impl From<CheckFailure> for Failure {
-    fn from(failure: CheckFailure) -> Self {
-        Self::invalid_argument(failure.reason)
-    }
-}
-
-/// The gRPC status code of a [`Failure::Refused`].
+/// The gRPC status code of a refused request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Code {
     /// The operation failed and may have had effects.
@@ -133,22 +93,7 @@ pub enum EngineNamingMode {
     Disable,
 }
 
-/// Check: validates and completes inputs.
-#[derive(Debug, Clone)]
-pub struct CheckRequest {
-    /// The resource.
-    pub urn: Urn,
-    /// Previous checked inputs; empty on creation and replacement.
-    pub olds: Map,
-    /// Proposed inputs, including secrets and unknowns.
-    pub news: Map,
-    /// The engine's seed for generated names. If empty, a random seed is used.
-    pub random_seed: Vec<u8>,
-    /// The engine's naming options.
-    pub naming: Option<EngineNaming>,
-}
-
-/// The response to a [`CheckRequest`].
+/// The response to a Check.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct CheckResult {
     /// Checked inputs. The gRPC response omits them if there are failures.
@@ -199,44 +144,6 @@ impl CheckFailure {
     }
 }
 
-/// Diff: compares new inputs with the state.
-#[derive(Debug, Clone)]
-pub struct DiffRequest {
-    /// The Cloud Control identifier.
-    pub id: String,
-    /// The resource.
-    pub urn: Urn,
-    /// Recorded outputs.
-    pub olds: Map,
-    /// New checked inputs.
-    pub news: Map,
-    /// Recorded inputs, when the engine sends them.
-    pub old_inputs: Option<Map>,
-    /// Property paths that the user excluded.
-    pub ignore_changes: Vec<String>,
-}
-
-/// The response to a [`DiffRequest`].
-#[derive(Debug, Clone, PartialEq, Default)]
-pub struct DiffResult {
-    /// The changes, by Pulumi property path.
-    pub detailed: std::collections::BTreeMap<String, ChangeKind>,
-    /// In the Diff of a refresh, the changes that only the outputs show.
-    pub outputs: std::collections::BTreeMap<String, ChangeKind>,
-    /// The state needs an update that `detailed` does not show, such as a change of secretness.
-    pub record_only: bool,
-    /// Top-level names of the properties that force a replacement.
-    pub replaces: Vec<String>,
-    /// A replacement, whether caused by `replaces` or requested by the user, must delete the old resource first.
-    pub delete_before_replace: bool,
-    /// Top-level outputs that will not change. Empty for a replacement.
-    pub stables: Vec<String>,
-    /// Warnings for the engine to display.
-    pub warnings: Vec<String>,
-    /// Warnings about the type, to display once per run.
-    pub warnings_once: Vec<String>,
-}
-
 /// Kind of one change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ChangeKind {
@@ -252,92 +159,4 @@ pub enum ChangeKind {
     Update,
     /// Changed, forcing a replacement.
     UpdateReplace,
-}
-
-/// Create: creates a resource or previews its outputs.
-#[derive(Debug, Clone)]
-pub struct CreateRequest {
-    /// The resource.
-    pub urn: Urn,
-    /// Checked inputs.
-    pub properties: Map,
-    /// `customTimeouts.create`.
-    pub timeout: Option<Duration>,
-    /// Whether this is a preview.
-    pub preview: bool,
-}
-
-/// The response to a [`CreateRequest`].
-#[derive(Debug, Clone, PartialEq)]
-pub struct CreateResult {
-    /// The Cloud Control identifier; empty in preview.
-    pub id: String,
-    /// Outputs; `__inputs` included unless in preview.
-    pub properties: Map,
-}
-
-/// Read: refresh, import or get.
-#[derive(Debug, Clone)]
-pub struct ReadRequest {
-    /// The Cloud Control identifier.
-    pub id: String,
-    /// The resource.
-    pub urn: Urn,
-    /// Recorded outputs; absent on import.
-    pub properties: Option<Map>,
-    /// Recorded inputs; absent on import.
-    pub inputs: Option<Map>,
-    /// `customTimeouts.read`.
-    pub timeout: Option<Duration>,
-}
-
-/// The response to a [`ReadRequest`]: `None` if the resource does not exist.
-pub type ReadResult = Option<ReadFound>;
-
-/// A resource that was found.
-#[derive(Debug, Clone, PartialEq)]
-pub struct ReadFound {
-    /// The identifier of the request or, after an import, the primary identifier.
-    pub id: String,
-    /// Outputs with `__inputs`.
-    pub properties: Map,
-    /// Inputs to record.
-    pub inputs: Map,
-}
-
-/// Update: updates a resource or previews its outputs.
-#[derive(Debug, Clone)]
-pub struct UpdateRequest {
-    /// The Cloud Control identifier.
-    pub id: String,
-    /// The resource.
-    pub urn: Urn,
-    /// Recorded outputs.
-    pub olds: Map,
-    /// New checked inputs.
-    pub news: Map,
-    /// Recorded inputs, when the engine sends them.
-    pub old_inputs: Option<Map>,
-    /// Property paths that the user excluded.
-    pub ignore_changes: Vec<String>,
-    /// `customTimeouts.update`.
-    pub timeout: Option<Duration>,
-    /// Whether this is a preview.
-    pub preview: bool,
-}
-
-/// The response to an [`UpdateRequest`]: the new outputs.
-pub type UpdateResult = Map;
-
-/// Delete: deletes a resource.
-#[derive(Debug, Clone)]
-pub struct DeleteRequest {
-    /// The Cloud Control identifier.
-    pub id: String,
-    /// The resource.
-    pub urn: Urn,
-    /// `customTimeouts.delete`.
-    pub timeout: Option<Duration>,
-    /// The secrets in the state. `None` if the state is unreadable, in which case AWS messages are not quoted.
-    pub secrets: Option<crate::diagnostics::redact::Secrets>,
 }

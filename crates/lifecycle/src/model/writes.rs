@@ -144,6 +144,21 @@ fn has_entry(table: &[(&str, &[&str])], cfn_type: &str, property: &str) -> bool 
     table.iter().any(|(name, properties)| *name == cfn_type && properties.contains(&property))
 }
 
+/// A final snapshot that the inputs ask for, and that Cloud Control does not take.
+#[derive(Debug, Clone, Copy)]
+pub struct MissingSnapshot {
+    /// The SDK name of the input that asks for it.
+    pub input: &'static str,
+    pub advice: &'static str,
+}
+
+/// RDS takes a final snapshot unasked, so its inputs do not count.
+pub fn missing_snapshot(type_name: &str, inputs: &Map) -> Option<MissingSnapshot> {
+    // An extension resource has its properties in one input.
+    let nested = inputs.get("properties").and_then(|properties| properties.unsecret().as_object());
+    let mut ignored = delete_only(type_name, nested.unwrap_or(inputs)).into_iter();
+    ignored.find(|row| row.snapshot).map(|row| MissingSnapshot { input: row.property, advice: row.advice })
+}
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -14,9 +14,11 @@ use value::{Map, Value};
 
 use super::{Lifecycle, advice};
 use crate::model::ignore_changes::IgnoreChanges;
-use crate::model::requests::{ChangeKind, DiffRequest, DiffResult};
+use crate::model::requests::ChangeKind;
 use crate::model::row_paths::{self, RowPath};
 use crate::model::shared_lists::{self, SharedList};
+use crate::requests::{DiffRequest, DiffResult};
+use crate::state::entry::{DriftNote, StateEntry};
 use crate::state::stored::StoredState;
 use crate::state::stored::unaccepted::Unaccepted;
 use crate::step::DiffKind;
@@ -31,19 +33,19 @@ const ATTACHMENTS: [[RowPath; 2]; 3] = [
 impl Lifecycle<'_> {
     /// The note for a refresh that has read `live`. `program` is the engine's copy of the inputs, because the state's
     /// keeps imported values.
-    pub(super) fn drift_note(self, id: &str, state: &StoredState, program: &Map, live: &Map) -> Option<Value> {
+    pub(super) fn drift_note(self, id: &str, state: &StoredState, program: &Map, live: &Map) -> Option<DriftNote> {
         let run = self.run_id()?;
         self.announce_items(id, program, live);
-        state.note(&state.unaccepted(self.watched, program, live, None), &run)
+        state.drift_note(&state.unaccepted(self.watched, program, live, None), run)
     }
 
-    pub(super) fn has_drift_note(self, olds: &Map) -> bool {
-        StoredState::has_note(olds, || self.run_id())
+    pub(super) fn has_drift_note(self, entry: &StateEntry) -> bool {
+        entry.has_drift_note() && self.run_id().is_some_and(|run| entry.former_outputs(&run).is_some())
     }
 
     /// Adds the changes of this run's note to a Diff.
     pub(super) fn report_drift_note(self, request: &DiffRequest, kind: DiffKind, result: &mut DiffResult) {
-        let state = StoredState::parse(self.resource_type, &request.olds, None);
+        let state = StoredState::of(self.resource_type, request.state.clone(), None);
         let ignored = IgnoreChanges::parse(&request.ignore_changes);
         match kind {
             DiffKind::Refresh => {
@@ -67,7 +69,8 @@ impl Lifecycle<'_> {
                 result.warnings.extend(advice::drift::unaccepted(
                     &changes,
                     &request.urn,
-                    [&request.news, &request.olds],
+                    &request.news,
+                    &request.state,
                 ));
             }
             DiffKind::Program | DiffKind::Probe => {}

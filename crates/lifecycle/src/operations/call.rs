@@ -8,7 +8,7 @@ use value::Urn;
 use crate::cloud;
 use crate::diagnostics::redact::Secrets;
 use crate::model::convert::ConvertError;
-use crate::model::requests::Failure;
+use crate::requests::Failure;
 
 /// Returns the Cloud Control parameters of an operation. Only the program's custom timeout bounds a mutation as a
 /// whole, retries included.

@@ -9,10 +9,11 @@ use crate::inputs::autoname::{Naming, former, nested};
 use crate::inputs::python_keys;
 use crate::inputs::validate::{Given, Schema, Validation, size};
 use crate::model::names::NameRule;
-use crate::model::requests::{CheckRequest, CheckResult, EngineNamingMode, Failure, Settings};
+use crate::model::requests::{CheckResult, EngineNamingMode, Settings};
 use crate::model::resource_type::ResourceType;
 use crate::model::{nulls, tags};
 use crate::operations::name_tracker::NameTracker;
+use crate::requests::{CheckRequest, Failure};
 use crate::state::credentials;
 
 /// A region that does not offer a type.

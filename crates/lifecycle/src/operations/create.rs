@@ -16,11 +16,12 @@ use crate::cloud::{CloudControl, CloudErrorKind, CreateFailure, Created};
 use crate::diagnostics::redact::Secrets;
 use crate::model::convert;
 use crate::model::place::Object;
-use crate::model::requests::{CreateRequest, CreateResult, Failure};
 use crate::model::resource_type::ResourceType;
 use crate::operations::advice;
+use crate::requests::{CreateRequest, CreateResult, Failure};
+use crate::state::entry::{Creation, StateEntry};
 use crate::state::outline::Outline;
-use crate::state::stored::{Creation, StoredState};
+use crate::state::stored::StoredState;
 use crate::state::unapplied::Unapplied;
 
 impl Lifecycle<'_> {
@@ -37,12 +38,15 @@ impl Lifecycle<'_> {
             cloud.warn(urn.as_str(), &warning).await;
         }
 
-        let namesake = || self.records?.steps().namesake(resource, &inputs);
+        let namesake = || self.records?.namesake(resource, &inputs);
         if preview {
             if let Some(warning) = namesake().and_then(|holder| advice::collision::warning(resource, &urn, &holder)) {
                 cloud.warn(urn.as_str(), &warning).await;
             }
-            return Ok(CreateResult { id: String::new(), properties: predict::create(resource_type, &inputs) });
+            return Ok(CreateResult {
+                id: String::new(),
+                state: StateEntry::new(predict::create(resource_type, &inputs), None),
+            });
         }
 
         let desired = convert::to_cfn(&inputs, object).map_err(|error| unconvertible(resource, &error))?;
@@ -66,17 +70,16 @@ impl Lifecycle<'_> {
                     }
                     // The late read of a resumed create may show drift.
                     let state = if receipt.resumed { state } else { state.with_unapplied(&unapplied.ineffective) };
-                    return Ok(CreateResult { id: identifier, properties: state.serialize() });
+                    return Ok(CreateResult { id: identifier, state: state.into_entry() });
                 }
                 // The resource exists and must be recorded even if its model is invalid.
                 Err(error) => (identifier, None, format!("failed to convert value for {}: {error}", resource.token())),
             },
             Err(CreateFailure::Nothing(error)) => {
-                let plan = self.records.and_then(|records| records.steps().with(urn.as_str(), |step| step.plan()));
                 let facts = advice::collision::Facts {
                     existence: receipt.existence,
                     namesake: namesake(),
-                    replaces: plan.map(|plan| plan.id),
+                    replaces: self.records.and_then(|records| records.planned_id(&urn)),
                     provider: self.records.map(|records| records.flags()).unwrap_or_default(),
                     secrets: secrets.clone(),
                 };
@@ -97,8 +100,8 @@ impl Lifecycle<'_> {
         };
 
         let state = partial_state(resource_type, &inputs, live, receipt);
-        let properties = if has_handler_failed { state.handler_failed() } else { state }.serialize();
-        Err(Failure::InitFailed { id, properties, inputs, message: format!("creating resource: {message}") })
+        let state = Box::new(if has_handler_failed { state.handler_failed() } else { state }.into_entry());
+        Err(Failure::InitFailed { id, state, inputs, message: format!("creating resource: {message}") })
     }
 }
 

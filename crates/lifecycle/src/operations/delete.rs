@@ -1,14 +1,14 @@
 //! Delete.
 
 use metadata::view::Operation;
-use value::Map;
 
 use super::{Lifecycle, operation};
 use crate::cloud::receipt::RecordedCreate;
 use crate::cloud::{CloudControl, CloudError};
-use crate::model::requests::{DeleteRequest, Failure};
 use crate::operations::advice;
-use crate::state::stored::{Creation, StoredState};
+use crate::requests::{DeleteRequest, Failure};
+use crate::state::entry::Creation;
+use crate::state::stored::StoredState;
 
 /// A failed Delete.
 #[derive(Debug)]
@@ -20,22 +20,17 @@ pub struct FailedDelete {
 }
 
 impl Lifecycle<'_> {
-    /// Deletes the resource whose outputs are `stored`. Deleting a missing resource succeeds.
+    /// Deletes the resource. Deleting a missing resource succeeds.
     ///
     /// # Errors
     ///
     /// The ID is empty, or the delete failed, timed out or was canceled. The resource stays in the state.
-    pub async fn delete(
-        self,
-        request: DeleteRequest,
-        stored: &Map,
-        cloud: &impl CloudControl,
-    ) -> Result<(), FailedDelete> {
+    pub async fn delete(self, request: DeleteRequest, cloud: &impl CloudControl) -> Result<(), FailedDelete> {
         let resource_type = self.resource_type;
         let resource = resource_type.resource;
         advice::check_recorded_id(resource, &request.id).map_err(|failure| FailedDelete { failure, cause: None })?;
 
-        let state = StoredState::parse(resource_type, stored, None);
+        let state = StoredState::of(resource_type, request.state, None);
         let create = RecordedCreate {
             open_request: state.open_request().filter(|_| state.creation() == Creation::Open),
             is_identifier_chosen: state.is_identifier_chosen(),
@@ -49,7 +44,7 @@ impl Lifecycle<'_> {
 
         if let Err(error) = cloud.delete(&call, &request.id, create).await {
             let records = self.records.filter(|records| records.is_deployment());
-            let is_replaced = records.is_some_and(|it| it.steps().with(call.urn, |step| step.is_replaced(&request.id)));
+            let is_replaced = records.is_some_and(|it| it.is_replaced(&request.urn, &request.id));
             let mut text = advice::delete(resource, &request.urn, &request.id, is_replaced, &error);
             text.extend(ineffective_inputs.iter().map(|note| format!("\n  note: {note}")));
             let failure = advice::to_failure(&error, format!("deleting resource: {text}"));

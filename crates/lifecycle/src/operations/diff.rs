@@ -16,21 +16,22 @@ use crate::compare::transforms::report;
 use crate::model::convert;
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::place::Object;
-use crate::model::requests::{ChangeKind, DiffRequest, DiffResult};
+use crate::model::requests::ChangeKind;
 use crate::model::resource_type::ResourceType;
 use crate::operations::advice;
-use crate::state::stored::{StoredState, undeclared};
+use crate::requests::{DiffRequest, DiffResult};
+use crate::state::stored::undeclared;
+use crate::step::DiffKind;
 
 /// Starts the warning about an update that AWS can only sometimes apply in place.
 pub const MAY_NEED_REPLACEMENT: &str = "AWS may reject the change";
-use crate::step::DiffKind;
 
 impl Lifecycle<'_> {
     /// Compares new inputs with the checkpoint, or else with the engine's old inputs, or else with the outputs that the
     /// program mentions.
     pub fn diff(self, request: &DiffRequest) -> DiffResult {
         let mut result = self.diff_inputs(request);
-        if self.has_drift_note(&request.olds) {
+        if self.has_drift_note(&request.state) {
             self.report_drift_note(request, self.kind(request), &mut result);
         }
         result
@@ -40,7 +41,7 @@ impl Lifecycle<'_> {
         let resource_type = self.resource_type;
         let resource = resource_type.resource;
         let has_drifted = self.has_new_immutable_drift(request);
-        if StoredState::is_current(&request.olds, &request.news) {
+        if request.state.is_current(&request.news) {
             let warnings = self.misspelled_paths(request);
             return DiffResult { record_only: has_drifted, warnings, ..DiffResult::default() };
         }
@@ -53,7 +54,7 @@ impl Lifecycle<'_> {
         let sides = Sides::new(
             resource_type,
             &request.urn,
-            &request.olds,
+            &request.state,
             old_inputs,
             news,
             name_origin,

@@ -12,8 +12,9 @@
 use crate::change::patch::Retry;
 use crate::change::plan::Plan;
 use crate::cloud::ending::Ending;
-use crate::model::requests::UpdateRequest;
-use crate::state::stored::{Creation, StoredState};
+use crate::requests::UpdateRequest;
+use crate::state::entry::Creation;
+use crate::state::stored::StoredState;
 
 /// The state once its open request has ended, or is taken to have.
 pub(super) fn after_request(state: StoredState, ending: Ending) -> StoredState {
@@ -35,12 +36,7 @@ pub(super) fn finishes_create(state: &StoredState, plan: &Plan) -> bool {
     }
 }
 
-/// Whether the state has a failed or unfinished update that a read can examine.
-pub(super) fn has_unfinished_update(state: &StoredState) -> bool {
-    state.creation() == Creation::Complete && state.has_pending_write()
-}
-
-/// The edits of that update which the program still has. A revert has none, and must send nothing beyond its own changes,
+/// The edits of a failed update which the program still has. A revert has none, and must send nothing beyond its own changes,
 /// because a failed resource may reject every update.
 ///
 /// The plan cannot tell, because it counts the values that AWS has taken as applied. Nor can the stored inputs, which gain

@@ -10,8 +10,9 @@ use value::Map;
 use super::Lifecycle;
 use crate::change::plan::ignore;
 use crate::model::ignore_changes::IgnoreChanges;
-use crate::model::requests::DiffRequest;
-use crate::state::stored::{Creation, StoredState};
+use crate::requests::DiffRequest;
+use crate::state::entry::Creation;
+use crate::state::stored::StoredState;
 use crate::state::{growing, immutable};
 use crate::step::DiffKind;
 

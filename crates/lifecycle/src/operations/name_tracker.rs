@@ -3,8 +3,9 @@
 use value::Map;
 
 use crate::inputs::autoname::origin::{CheckedName, NameOrigin};
-use crate::model::requests::{CheckRequest, EngineNamingMode};
+use crate::model::requests::EngineNamingMode;
 use crate::records::Records;
+use crate::requests::CheckRequest;
 
 /// Tracks the name of one resource across Check.
 pub(crate) struct NameTracker<'a> {

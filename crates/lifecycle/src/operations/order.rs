@@ -9,7 +9,7 @@ use crate::change::plan::replacement;
 use crate::inputs::autoname::origin::NameOrigin;
 use crate::model::existence;
 use crate::model::names::{NameRule, value_at};
-use crate::state::stored::Creation;
+use crate::state::entry::Creation;
 
 /// Whether a planned replacement deletes the old resource first. `origin` is that of the new name, if Check has found it.
 pub(super) fn deletes_first(resource: Resource, urn: &Urn, origin: Option<NameOrigin>, sides: &Sides<'_>) -> bool {

@@ -3,28 +3,29 @@
 use metadata::view::Operation;
 use value::{Map, Urn};
 
-use super::failed_write::{after_request, has_unfinished_update};
+use super::failed_write::after_request;
 use super::unreadable::ReadFallback;
 use super::{Lifecycle, operation, unconvertible};
-use crate::cloud;
 use crate::cloud::classify::ErrorClass;
 use crate::cloud::ending::{Cause, Ending};
 use crate::cloud::message_patterns::may_pass;
-use crate::cloud::{CloudControl, CloudError, CloudErrorKind, Created};
+use crate::cloud::{self, CloudControl, CloudError, CloudErrorKind, Created};
 use crate::compare::transforms::report;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::redact::Secrets;
 use crate::inputs::validate::Schema;
 use crate::model::convert;
 use crate::model::place::Object;
-use crate::model::requests::{Code, Failure, ReadFound, ReadRequest, ReadResult};
+use crate::model::requests::Code;
 use crate::model::resource_type::ResourceType;
 use crate::model::status::FailedStatus;
 use crate::operations::advice::held_stack::{self, Unfinished};
 use crate::operations::advice::{self, collision, failed_status, unfinished};
+use crate::requests::{Failure, ReadFound, ReadRequest, ReadResult};
+use crate::state::entry::Creation;
 use crate::state::import;
+use crate::state::stored::StoredState;
 use crate::state::stored::undeclared::Undeclared;
-use crate::state::stored::{Creation, StoredState};
 
 impl Lifecycle<'_> {
     /// Reads the resource, returning `None` if it does not exist or an interrupted create turns out not to own it.
@@ -41,11 +42,9 @@ impl Lifecycle<'_> {
     /// would stop.
     pub async fn read(self, request: ReadRequest, cloud: &impl CloudControl) -> Result<ReadResult, Failure> {
         let resource_type = self.resource_type;
-        let ReadRequest { id, urn, properties, inputs, timeout } = request;
-        let properties = properties.unwrap_or_default();
-        let undeclared = Undeclared::find(Object::of(resource_type), &properties, inputs.as_ref());
-        let mut state = StoredState::parse(resource_type, &properties, inputs.as_ref());
-        drop(properties);
+        let ReadRequest { id, urn, state, inputs, timeout } = request;
+        let undeclared = Undeclared::find(Object::of(resource_type), &state, inputs.as_ref());
+        let mut state = StoredState::of(resource_type, state, inputs.as_ref());
         if let Some(inputs) = &inputs {
             state.mark_secrets(inputs);
         }
@@ -61,13 +60,13 @@ impl Lifecycle<'_> {
             true => Some(unfinished::missing(&id)),
             false => (state.creation() == Creation::Failed).then(|| unfinished::FAILED_CREATE.to_owned()),
         });
-        let mut properties = state.serialize();
+        let mut state = state.into_entry();
         if let Some(undeclared) = undeclared {
-            undeclared.restore(&mut properties, &mut inputs);
+            undeclared.restore(&mut state, &mut inputs);
         }
         match message {
-            Some(message) => Err(Failure::InitFailed { id, properties, inputs, message }),
-            None => Ok(Some(ReadFound { id, properties, inputs })),
+            Some(message) => Err(Failure::InitFailed { id, state: Box::new(state), inputs, message }),
+            None => Ok(Some(ReadFound { id, state, inputs })),
         }
     }
 }
@@ -189,7 +188,7 @@ async fn refresh(
     };
 
     // The refresh would adopt the values that broke the resource, and no later plan would have an update of it.
-    if has_unfinished_update(&state)
+    if state.has_unfinished_update()
         && let Some(status) = FailedStatus::of(resource, &live)
     {
         return Ok(Some(Found::not_read(id, state, failed_status::not_refreshed(&status))));
@@ -216,7 +215,7 @@ async fn refresh(
     if refreshed.rules_ended {
         cloud.warn(call.urn, &report::ended(resource)).await;
     }
-    Ok(Some(Found::new(id, state.with_note(note))))
+    Ok(Some(Found::new(id, state.with_drift_note(note))))
 }
 
 /// Returns the primary identifier and the live model under SDK names.

@@ -12,12 +12,15 @@ use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::immutable::{self, Withheld};
 use crate::state::adoption::{Adoption, Gap};
+use crate::state::entry::StateEntry;
 use crate::state::shared_lists::Finding;
-use crate::state::stored::{Ambiguous, Earlier, StoredState, TakenOver, checkpoint};
+use crate::state::stored::{Ambiguous, Earlier, StoredState, TakenOver};
 
 pub(super) struct Sides<'a> {
     resource_type: ResourceType,
     pub(super) state: StoredState,
+    /// The origin of the name in the new inputs, if Check has found it.
+    pub(super) name: Option<NameOrigin>,
     /// For an unsettled state, the inputs that its outputs show to be applied.
     applied: Option<Map>,
     /// The new inputs, without ignored or withheld changes, and without an automatic name that would rename a resource
@@ -42,20 +45,18 @@ pub(super) struct Sides<'a> {
 }
 
 impl<'a> Sides<'a> {
-    /// `name` is the origin of the name in `news`, if Check has found it.
     pub(super) fn new(
         resource_type: ResourceType,
         urn: &Urn,
-        olds: &Map,
+        stored: &StateEntry,
         old_inputs: Option<&Map>,
         news: &'a Map,
         name: Option<NameOrigin>,
         ignore_changes: &[String],
     ) -> Self {
         let (mut state, assumed) =
-            StoredState::parse(resource_type, olds, old_inputs).without_rejected_entries(news).assuming(news);
-        let ambiguous =
-            state.take_ambiguous(news, Earlier { checkpoint: checkpoint::inputs(olds), engine: old_inputs });
+            StoredState::of(resource_type, stored.clone(), old_inputs).without_rejected_entries(news).assuming(news);
+        let ambiguous = state.take_ambiguous(news, Earlier { checkpoint: stored.inputs.as_ref(), engine: old_inputs });
         let is_edit = old_inputs != Some(news);
 
         let outputs = state.outputs();
@@ -86,14 +87,16 @@ impl<'a> Sides<'a> {
 
         let omitted = state.omitted_entries(&news);
         let (state, adoption) = state.claimed_by(&news);
-        let (news, withheld_nulls) = match withheld::nulls(resource_type, state.inputs().unwrap_or(olds), &news) {
-            Some((news, names)) => (Cow::Owned(news), names),
-            None => (news, Vec::new()),
-        };
+        let (news, withheld_nulls) =
+            match withheld::nulls(resource_type, state.inputs().unwrap_or(&stored.outputs), &news) {
+                Some((news, names)) => (Cow::Owned(news), names),
+                None => (news, Vec::new()),
+            };
 
         Self {
             resource_type,
             state,
+            name,
             applied,
             news,
             ignore_changes,
@@ -126,7 +129,7 @@ impl<'a> Sides<'a> {
         let mut plan = Plan::of(self.resource_type, self.recorded(), &self.news, self.is_edit);
         // Only Update can store which imported values the program has taken over.
         plan.record_only |= self.adoption.as_ref().is_some_and(|adoption| adoption.gap != Gap::None);
-        plan.record_only |= self.state.has_unignored_original(&self.ignore_changes);
+        plan.record_only |= self.state.has_unignored_program_value(&self.ignore_changes);
         plan.record_only |= self.must_settle || self.assumed.has_any || self.ambiguous.has_new_secret;
         plan
     }

@@ -115,8 +115,8 @@ impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
                 return Err(failure);
             };
             // Of an accepted update, only the read that follows its success can be unsupported.
-            let accepted = patch.as_array().filter(|_| failure.error.accepted && is_unsupported(&failure.error));
-            let after = accepted.and_then(|operations| verify::applied(&live, operations).ok());
+            let is_applied = failure.error.accepted && is_unsupported(&failure.error);
+            let after = is_applied.then(|| verify::patched(&live, patch)).flatten();
             // No read can settle a failure, so the state keeps the old inputs and the next run repeats the update.
             after.ok_or(UpdateFailure { unsettled: false, ..failure })
         })

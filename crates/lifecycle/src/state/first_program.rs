@@ -1,12 +1,12 @@
 //! Completes the checkpoint of an adopted resource from the first program that runs with it.
 //!
 //! The converter cannot know every input: a `NoEcho` password is write-only, and a custom resource's bucket is config. It
-//! lists those paths under [`crate::state_keys::ASSUMED`]. Sending the values would be a write, so they count as applied. No
+//! lists those paths in the state. Sending the values would be a write, so they count as applied. No
 //! update stores that, but after the first run the engine's inputs have them, and a later change is a difference from those.
 
 use value::{Map, PropertyPath, Segment, Value};
 
-use super::checkpoint;
+use super::entry::StateEntry;
 use crate::compare::hints;
 use crate::state::secrets::secret_if;
 
@@ -58,10 +58,10 @@ impl AssumedPaths {
         self.0.iter().map(|path| Value::from(path.to_string())).collect()
     }
 
-    /// Copies the missing values from `program` to the checkpoint in `outputs`, and the program's spelling of the others.
-    pub fn fill(&self, outputs: &mut Map, program: &Map) {
-        let Some(recorded) = checkpoint::inputs(outputs) else { return };
-        let (mut recorded, program) = (Value::from(recorded.clone()), Value::from(program.clone()));
+    /// Copies the missing values from `program` to the checkpoint, and the program's spelling of the others.
+    pub fn fill(&self, entry: &mut StateEntry, program: &Map) {
+        let Some(recorded) = entry.inputs.take() else { return };
+        let (mut recorded, program) = (Value::from(recorded), Value::from(program.clone()));
         respell(&mut recorded, &program);
         for path in &self.0 {
             if let Some(value) = find(&program, path.segments()) {
@@ -69,9 +69,7 @@ impl AssumedPaths {
                 let _ = path.set(&mut recorded, value);
             }
         }
-        if let Value::Object(recorded) = recorded {
-            checkpoint::put(outputs, recorded);
-        }
+        entry.inputs = recorded.as_object_mut().map(std::mem::take);
     }
 }
 
@@ -87,9 +85,9 @@ pub fn omit_secrets(inputs: &mut Map, is_kept: impl Fn(&str) -> bool) -> Assumed
     AssumedPaths::take(inputs)
 }
 
-/// Undoes [`omit_secrets`] with the checkpoint in `outputs`.
-pub fn restore_secrets(inputs: &mut Map, outputs: &Map) {
-    let Some(recorded) = checkpoint::inputs(outputs) else { return };
+/// Undoes [`omit_secrets`] with the checkpoint.
+pub fn restore_secrets(inputs: &mut Map, entry: &StateEntry) {
+    let Some(recorded) = &entry.inputs else { return };
     let omitted = omit_secrets(&mut recorded.clone(), |_| false);
     let (recorded, mut restored) = (Value::from(recorded.clone()), Value::from(std::mem::take(inputs)));
     for path in omitted.0 {
@@ -162,13 +160,12 @@ mod tests {
         let mut program = map(&json!({"size": 2, "version": 1.1, "tag": "1.1", "json": r#"{"b": 2, "a": 1}"#}));
         program.extend(map(&json!({"keys": ["a", "b"], "added": true})));
         program.insert("users".to_owned(), Value::secret(value::json::from_json(&json!([{"name": "b", "key": "k"}]))));
-        let mut outputs = Map::new();
-        checkpoint::put(&mut outputs, inputs);
-        AssumedPaths::parse(&stored).fill(&mut outputs, &program);
+        let mut entry = StateEntry::new(Map::new(), Some(inputs));
+        AssumedPaths::parse(&stored).fill(&mut entry, &program);
 
         let mut expected = map(&json!({"size": 1, "version": 1.1, "tag": "1.10", "json": r#"{"b": 2, "a": 1}"#}));
         let user = Value::object([("name", "a".into()), ("key", Value::secret("k"))]);
         expected.extend([("keys".to_owned(), program["keys"].clone()), ("users".to_owned(), vec![user].into())]);
-        assert_eq!(checkpoint::inputs(&outputs), Some(&expected));
+        assert_eq!(entry.inputs, Some(expected));
     }
 }

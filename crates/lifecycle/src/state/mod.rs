@@ -4,7 +4,7 @@
 //!
 //! | name | meaning |
 //! |---|---|
-//! | `old`, `new` | The inputs that count as applied, and the program's. As in Pulumi's protocol, a request's `olds` are instead the stored outputs |
+//! | `old`, `new` | The inputs that count as applied, and the program's |
 //! | `stored` | The read in the state |
 //! | `returned` | `stored`, with the values that AWS should have returned |
 //! | `live`, `after` | The reads before and after a write |
@@ -17,11 +17,14 @@ pub mod adoption;
 mod confirmable;
 pub mod credentials;
 pub(crate) mod echoes;
+pub mod entry;
 mod expected;
+pub mod first_program;
 mod formats;
 pub(crate) mod growing;
 pub(crate) mod immutable;
 pub mod import;
+mod inferred_secrets;
 pub(crate) mod last_write;
 pub mod masks;
 pub(crate) mod omitted;
@@ -35,7 +38,6 @@ pub mod stored;
 pub(crate) mod unapplied;
 mod unapplied_writes;
 pub(crate) mod unlisted;
-mod unmarked;
 pub(crate) mod write_only;
 
 use std::collections::BTreeSet;
@@ -45,29 +47,28 @@ use value::{Map, Value};
 use crate::model::place::{Object, Place};
 use crate::model::resource_type::ResourceType;
 
-pub use stored::checkpoint;
+use entry::StateEntry;
 
-/// Returns the outputs for a read, with the write-only values and secret marks of `inputs` and the checkpoint.
-pub fn outputs(resource_type: impl Into<ResourceType>, mut live: Map, mut inputs: Map) -> Map {
+/// Returns the entry for a read, which gets the write-only values and secret marks of `inputs`.
+pub fn of_read(resource_type: impl Into<ResourceType>, mut live: Map, mut inputs: Map) -> StateEntry {
     let resource_type = resource_type.into();
     complete_read(&mut inputs, &mut live, resource_type);
     credentials::mark(resource_type.cfn_type(), &mut live);
     let (earlier, guarded) = (&Map::new(), &BTreeSet::new());
-    unmarked::Known { resource: resource_type.resource, inputs: &inputs, earlier, guarded }
+    inferred_secrets::Known { resource: resource_type.resource, inputs: &inputs, earlier, guarded }
         .mark_new(&mut live, |_| true);
-    checkpoint::put(&mut live, inputs);
-    live
+    StateEntry::new(live, Some(inputs))
 }
 
 /// Adds to a read what only the inputs know: masked and write-only values, and secret marks.
 fn complete_read(inputs: &mut Map, live: &mut Map, resource_type: ResourceType) {
     let object = Object::of(resource_type);
-    checkpoint::collapse_secrets_in(inputs);
+    stored::canonical::collapse_secrets_in(inputs);
     masks::fill(inputs, live, object);
     write_only::carry(inputs, live, object);
     secrets::mark(inputs, live, object);
     echoes::mark(resource_type.cfn_type(), inputs, live);
-    unmarked::mark_copies(resource_type.resource, inputs, live);
+    inferred_secrets::mark_copies(resource_type.resource, inputs, live);
 }
 
 /// Returns the elements of a live list, except ignored tags.

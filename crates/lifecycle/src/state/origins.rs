@@ -18,9 +18,10 @@ use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 
 /// The origins of the unwritten values at and below one path.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) enum Origins {
     Filled,
+    #[default]
     Foreign,
     /// The properties, or the indexes of a list, that have a foreign value. Never empty.
     Parts(BTreeMap<String, Origins>),

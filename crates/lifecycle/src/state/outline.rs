@@ -45,6 +45,10 @@ impl Outline {
         self.0.into()
     }
 
+    pub(super) fn members(&self) -> &Map {
+        &self.0
+    }
+
     pub fn to_json(&self) -> Json {
         to_json(&self.0)
     }

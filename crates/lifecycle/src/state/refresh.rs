@@ -17,9 +17,9 @@ use metadata::view::{Property, Type};
 use value::{Map, Value};
 
 use super::import::{is_placeholder, project_value, stand_in};
+use super::inferred_secrets::mark_beside;
 use super::owned;
 use super::secrets::mark_value;
-use super::unmarked::mark_beside;
 use super::{is_empty, write_only};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::{By, Fallback, Pairs, has_another_key};

@@ -14,7 +14,7 @@ use crate::model::place::{Object, Place, Shape, present};
 /// Marks the values in `live` whose inputs are secret.
 ///
 /// If a secret cannot be located, because the shape differs or a list element has no clear match, its container is
-/// marked. So is AWS's copy of a secret in another encoding. `unmarked` has the secrets that have moved elsewhere.
+/// marked. So is AWS's copy of a secret in another encoding. `inferred_secrets` has the secrets that have moved elsewhere.
 pub fn mark(inputs: &Map, live: &mut Map, object: Object) {
     for (name, input) in inputs {
         if let Some(actual) = live.get_mut(name) {

@@ -5,7 +5,8 @@ use std::collections::HashSet;
 use cfn::bundle::Bundle;
 use lifecycle::model::convert::{from_cfn, to_cfn};
 use lifecycle::model::place::Object;
-use lifecycle::model::requests::{CheckRequest, DiffRequest, Settings};
+use lifecycle::model::requests::Settings;
+use lifecycle::requests::CheckRequest;
 use metadata::model::TagsStyle;
 use metadata::view::{Property, Resource};
 use samples::samples_of;
@@ -13,6 +14,7 @@ use value::{Map, Urn, Value};
 
 use crate::support::calls::{check, diff};
 use crate::support::samples;
+use crate::support::stored::DiffRequest;
 
 #[test]
 fn conversion_round_trips_for_every_type() {

@@ -5,6 +5,7 @@ mod every_type;
 mod invariants;
 mod known_types;
 mod operations;
+mod released_entries;
 mod rules;
 mod shared_lists;
 mod support;

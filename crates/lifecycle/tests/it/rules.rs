@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use cfn::bundle::Bundle;
 use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::{CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
+use lifecycle::model::requests::{CheckResult, EngineNaming, EngineNamingMode, Settings};
+use lifecycle::requests::CheckRequest;
 use value::{Map, Urn};
 
 use crate::support::calls::{check, check_against};

@@ -5,9 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use anyhow::{Context, Result};
 use aws::config::inherit::default_provider_package;
 use aws::config::{StackSettings, consent, protection};
-use lifecycle::state::stored::annotations::Annotations;
-use lifecycle::state::stored::authorship;
-use lifecycle::step::Record;
+use lifecycle::state::entry::{StateEntry, Summary};
 use value::{Map, Urn, Value};
 
 use super::plan::{Deletion, Plan, State};
@@ -16,6 +14,7 @@ use crate::cli::project::PACKAGE;
 use crate::resources::{custom, extension, object};
 use crate::stack::consents::{self, Delete, Purpose};
 use crate::stack::plan_check::Verdict;
+use crate::stack::record::Record;
 use crate::stack::{self, ForceDestroy};
 
 #[derive(Default)]
@@ -104,7 +103,8 @@ impl<'a> Judge<'a> {
             self.judge(deletion, &settings[deletion.state.provider_urn()], &mut findings)?;
         }
         for state in updates {
-            let has_class = self.record(state, &state.inputs(), &Map::new()).is_some_and(|it| it.class.is_some());
+            let has_class =
+                self.record(state, &state.inputs(), &StateEntry::default()).is_some_and(|it| it.class.is_some());
             if has_class && is_watched(&settings[state.provider_urn()], &parse(&state.urn)?) {
                 findings.risks.insert(format!("{} has an update that may need a replacement", state.urn));
             }
@@ -115,12 +115,12 @@ impl<'a> Judge<'a> {
 
     fn judge(&self, deletion: &Deletion<'_>, settings: &StackSettings, findings: &mut Findings) -> Result<()> {
         let (state, urn) = (deletion.state, parse(deletion.urn)?);
-        let (mut inputs, mut outputs) = (state.inputs(), state.outputs());
+        let (mut inputs, Summary { state: entry, spent, .. }) = (state.inputs(), state.summary());
         ForceDestroy::remove(state.token(), &mut inputs);
-        let known = self.record(state, &inputs, &outputs);
+        let known = self.record(state, &inputs, &entry);
         let is_known = known.is_some();
         let record = known
-            .unwrap_or_else(|| Record { class: None, ..Record::new(state.token(), &state.id, "", &inputs, &outputs) });
+            .unwrap_or_else(|| Record { class: None, ..Record::new(state.token(), &state.id, "", &inputs, &entry) });
 
         let own = consent::of_record(&urn, &record.id, record.created_at);
         // The verdicts concern the current entry. An old one can have the same inputs.
@@ -135,7 +135,6 @@ impl<'a> Judge<'a> {
         let refused = with(Verdict::Refused);
         let has_consent =
             |digest: &str| refused.as_deref() == Some(digest) || settings.consents.digests.contains(digest);
-        let spent = Annotations::take(&mut outputs, std::time::Duration::ZERO).spent;
         let delete = Delete { urn: &urn, record: &record, inputs: &inputs, spent: &spent, purpose: Purpose::Up };
         let missing = delete.missing(settings, has_consent);
 
@@ -185,13 +184,13 @@ impl<'a> Judge<'a> {
 
     /// Whether another entry of the same resource stays, so that the provider skips this one's delete.
     fn is_kept(&self, state: &State<'_>) -> bool {
-        let region = |state: &State<'_>| authorship::region(&state.outputs()).cloned();
+        let region = |state: &State<'_>| state.summary().region;
         let others = self.kept.get(&(state.token(), state.id.as_str())).into_iter().flatten();
         others.map(|other| region(other)).any(|other| other.is_none() || other == region(state))
     }
 
     /// Returns `None` for a resource that Cloud Control does not manage, such as another provider's, or whose type is secret.
-    fn record(&self, state: &State<'_>, inputs: &Map, outputs: &Map) -> Option<Record> {
+    fn record(&self, state: &State<'_>, inputs: &Map, entry: &StateEntry) -> Option<Record> {
         // A package of this plugin gives AWS's types the same names.
         let (package, name) = state.token().split_once(':')?;
         let is_own = package == PACKAGE || self.stored_providers.contains_key(state.provider_urn());
@@ -202,7 +201,7 @@ impl<'a> Judge<'a> {
             // The token stands in for the name of a type that is not built in, and so not reviewed.
             token => (self.catalog.resource)(token).map_or(state.token(), |resource| resource.cfn_type()),
         };
-        Some(Record::new(type_name, &state.id, "", inputs, outputs))
+        Some(Record::new(type_name, &state.id, "", inputs, entry))
     }
 
     /// The settings with which this provider will run. Another plugin's provider gets those of the stack.

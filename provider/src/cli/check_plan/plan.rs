@@ -5,6 +5,7 @@ use std::collections::{HashMap, HashSet};
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
 use lifecycle::operations::MAY_NEED_REPLACEMENT;
+use lifecycle::state::entry::Summary;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use value::{Map, Value};
@@ -185,8 +186,8 @@ impl State<'_> {
         properties(self.inputs)
     }
 
-    pub(super) fn outputs(&self) -> Map {
-        properties(self.outputs)
+    pub(super) fn summary(&self) -> Summary {
+        Summary::of(properties(self.outputs))
     }
 }
 

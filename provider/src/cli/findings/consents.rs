@@ -1,7 +1,6 @@
 //! The resources whose loss a consent still allows. Nothing else shows a consent that was set and then not used.
 
 use aws::config::consent::{self, Consents};
-use lifecycle::state::stored::{StoredState, authorship};
 
 use super::records::{Record, Records};
 use super::{Finding, Kind};
@@ -18,10 +17,10 @@ pub(super) fn find(records: &Records, consents: &Consents) -> Vec<Finding> {
 }
 
 fn is_covered(record: &Record, consents: &Consents) -> bool {
-    let own = consent::of_record(&record.urn, &record.id, StoredState::creation_time(&record.outputs));
+    let own = consent::of_record(&record.urn, &record.id, record.stored.state.created_at);
     let mut inputs = record.inputs.clone();
     ForceDestroy::remove(record.token(), &mut inputs);
     let of_inputs = consent::of_inputs(&record.urn, &inputs);
-    let is_spent = authorship::has_spent(&record.outputs, &of_inputs);
+    let is_spent = record.stored.spent.contains(&of_inputs);
     consents.digests.contains(&own) || (consents.digests.contains(&of_inputs) && !is_spent)
 }

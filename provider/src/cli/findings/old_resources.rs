@@ -11,9 +11,7 @@ use lifecycle::inputs::autoname::has_generated_name;
 use lifecycle::model::existence;
 use lifecycle::model::names::value_at;
 use lifecycle::operations::advice::collision;
-use lifecycle::state::checkpoint;
-use lifecycle::state::stored::annotations::{MAX_PREVIOUS, RETENTION};
-use lifecycle::state::stored::authorship;
+use lifecycle::state::entry::{MAX_PREDECESSORS, RETENTION};
 use metadata::view::Resource;
 use value::Value;
 
@@ -55,9 +53,8 @@ impl History<'_> {
 
         let is_secret = resource.is_some_and(|resource| old.has_secret_id(resource));
         let id = if is_secret { "the old resource" } else { &old.id };
-        let region = authorship::region(&old.outputs);
-        let has_moved =
-            self.current.is_some_and(|current| are_known_to_differ(region, authorship::region(&current.outputs)));
+        let region = old.stored.region.as_ref();
+        let has_moved = self.current.is_some_and(|current| are_known_to_differ(region, current.stored.region.as_ref()));
         let revert = match region.and_then(Value::as_str) {
             Some(region) if has_moved => format!("set the provider's region to {region}, revert the program"),
             _ => "revert the program".to_owned(),
@@ -76,10 +73,10 @@ impl History<'_> {
 
     /// Whether the current record lists `old`. That takes a recent replacement which the provider itself has planned.
     fn remembers(&self, old: &Record, resource: Resource, context: Context<'_>) -> bool {
-        let Some(current) = self.current.filter(|current| authorship::has_predecessors(&current.outputs)) else {
+        let Some(current) = self.current.filter(|current| current.stored.has_predecessors) else {
             return false;
         };
-        if self.old.len() > MAX_PREVIOUS {
+        if self.old.len() > MAX_PREDECESSORS {
             return false;
         }
 
@@ -87,19 +84,19 @@ impl History<'_> {
         let replaced_at = others().filter_map(Record::created).filter(|time| Some(*time) >= old.created()).min();
         replaced_at.is_some_and(|time| context.now.saturating_sub(time) < RETENTION)
             && others().all(|other| differ_in_create_only_input(old, other, resource))
-            && (existence::holds_data(resource.cfn_type(), checkpoint::inputs_or_all(&old.outputs))
+            && (existence::holds_data(resource.cfn_type(), old.stored.state.inputs_or_outputs())
                 || deletes_first(resource, &old.urn, &old.inputs, &old.inputs))
     }
 }
 
 /// Resources in different regions or accounts can have one id. If a record does not show its region, the provider decides.
 fn is_same_resource(old: &Record, current: &Record) -> bool {
-    let is_in_same_region = match [old, current].map(|record| authorship::region(&record.outputs)) {
+    let is_in_same_region = match [old, current].map(|record| record.stored.region.as_ref()) {
         [Some(a), Some(b)] => !a.is_secret() && a == b,
         _ => old.provider == current.provider,
     };
-    let [a, b] = [old, current].map(|record| authorship::account(&record.outputs));
-    old.id == current.id && is_in_same_region && !are_known_to_differ(a, b)
+    let accounts = old.stored.account.as_ref().zip(current.stored.account.as_ref());
+    old.id == current.id && is_in_same_region && accounts.is_none_or(|(a, b)| a == b)
 }
 
 fn are_known_to_differ(a: Option<&Value>, b: Option<&Value>) -> bool {

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
-use lifecycle::state::stored::authorship;
+use lifecycle::state::entry::Summary;
 use metadata::view::Resource;
 use protocol::codec::SECRET_SIGNATURE;
 use serde::Deserialize;
@@ -69,7 +69,7 @@ pub(super) struct Record {
     /// The URN and the id of its provider.
     pub(super) provider: Option<String>,
     pub(super) inputs: Map,
-    pub(super) outputs: Map,
+    pub(super) stored: Summary,
     pub(super) has_replace_with: bool,
     status: Status,
     created: Option<String>,
@@ -146,7 +146,7 @@ impl Records {
     }
 
     pub(super) fn stack_outputs(&self) -> impl Iterator<Item = (&String, &Value)> {
-        self.all.iter().filter(|record| record.token() == STACK_TOKEN).flat_map(|record| &record.outputs)
+        self.all.iter().filter(|record| record.token() == STACK_TOKEN).flat_map(|record| &record.stored.state.outputs)
     }
 }
 
@@ -167,7 +167,7 @@ impl Record {
             id: exported.id,
             provider: exported.provider,
             inputs: properties(exported.inputs)?,
-            outputs: properties(exported.outputs)?,
+            stored: Summary::of(properties(exported.outputs)?),
             has_replace_with: is_set(&exported.replace_with),
             status,
             is_managed: exported.custom && !exported.external,
@@ -204,8 +204,7 @@ impl Record {
 
     /// A refresh does not count, although it stores some of this provider's keys too.
     pub(super) fn was_written_by_this_provider(&self) -> bool {
-        authorship::is_written_by_this_provider(&self.outputs)
-            || (self.is_as_created && authorship::is_stored_by_this_provider(&self.outputs))
+        self.stored.is_written_by_this_provider || (self.is_as_created && self.stored.is_stored_by_this_provider)
     }
 }
 

@@ -27,12 +27,12 @@ pub(super) fn in_clear(record: &Record) -> Option<Finding> {
 /// The type, the inputs and the outputs of the resource in AWS, which an `ExtensionResource` wraps.
 fn model(record: &Record) -> Option<(&str, &Map, &Map)> {
     if record.token() != extension::TOKEN {
-        return Some((record.token(), &record.inputs, &record.outputs));
+        return Some((record.token(), &record.inputs, &record.stored.state.outputs));
     }
     Some((
         record.inputs.get(extension::TYPE).and_then(Value::as_str).unwrap_or_default(),
         record.inputs.get(extension::PROPERTIES)?.as_object()?,
-        record.outputs.get(extension::OUTPUTS)?.as_object()?,
+        record.stored.state.outputs.get(extension::OUTPUTS)?.as_object()?,
     ))
 }
 

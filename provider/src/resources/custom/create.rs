@@ -1,7 +1,7 @@
 //! Sends the Create event.
 
 use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::{CreateRequest, CreateResult, Failure};
+use lifecycle::requests::{CreateRequest, CreateResult, Failure};
 use value::Map;
 
 use super::CustomResource;
@@ -13,7 +13,7 @@ impl CustomResource<'_> {
     pub(crate) async fn create(self, request: CreateRequest) -> Result<CreateResult, Failure> {
         let inputs = request.properties;
         if request.preview {
-            return Ok(CreateResult { id: String::new(), properties: state::preview(&inputs) });
+            return Ok(CreateResult { id: String::new(), state: state::preview(&inputs) });
         }
         let call = Call::new(self, &request.urn, request.timeout, Secrets::of([&inputs]));
         let result = call.create(inputs).await;
@@ -37,12 +37,10 @@ impl Call<'_> {
             Err(EventError::NoResponse(_)) => State::created(request, None),
             Err(error) => return Err(error.to_failure(CONTEXT)),
         };
-        let (id, properties) = (state.physical_id().to_owned(), state.to_map());
+        let (id, state) = (state.physical_id().to_owned(), state.to_entry());
         match result {
-            Ok(_) => Ok(CreateResult { id, properties }),
-            Err(error) => {
-                Err(Failure::InitFailed { id, properties, inputs, message: error.to_failure(CONTEXT).to_string() })
-            }
+            Ok(_) => Ok(CreateResult { id, state }),
+            Err(error) => Err(Failure::partial(id, state, error.to_failure(CONTEXT).to_string())),
         }
     }
 }

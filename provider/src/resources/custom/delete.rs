@@ -2,27 +2,27 @@
 
 use std::time::Duration;
 
-use aws::journal::claims::Key;
 use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::{DeleteRequest, Failure};
+use lifecycle::requests::{DeleteRequest, Failure};
 use value::Map;
 
 use super::CustomResource;
 use super::invocation::{Call, EventError, new_request_id};
 use super::messages::{Event, Inputs, Route};
-use super::state::{Creation, Physical, State};
+use super::state::{Creation, Physical, State, values};
+use crate::claims::Key;
 
 /// The default wait for a function that has already failed to respond to Create.
 const ROLLBACK_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 
 impl CustomResource<'_> {
-    pub(crate) async fn delete(self, request: DeleteRequest, stored: &Map, old_inputs: &Map) -> Result<(), Failure> {
-        let state = State::parse(&request.id, stored, Some(old_inputs))?;
+    pub(crate) async fn delete(self, request: DeleteRequest, old_inputs: &Map) -> Result<(), Failure> {
+        let state = State::parse(&request.id, &request.state, Some(old_inputs))?;
         if request.id == super::guard::ID && state.create_request().is_none() {
             return Ok(());
         }
         let timeout = request.timeout.or((state.creation() == Creation::Unanswered).then_some(ROLLBACK_TIMEOUT));
-        Call::new(self, &request.urn, timeout, Secrets::of([stored, old_inputs])).delete(state).await
+        Call::new(self, &request.urn, timeout, Secrets::of([&values(&request.state), old_inputs])).delete(state).await
     }
 }
 
@@ -93,7 +93,7 @@ impl Call<'_> {
 
     async fn is_taken_over(&self, state: &State, Physical { id, .. }: &Physical) -> bool {
         let key = Key::new(self.urn.as_str(), self.clients.region, id);
-        let is_taken_over = self.clients.records.claims.outranking(&key, &super::mark(state)).is_some();
+        let is_taken_over = self.clients.claims.outranking(&key, &super::mark(state)).is_some();
         if is_taken_over {
             self.warn(format!("{id} was not deleted: the resource that replaces it has the same identifier")).await;
         }

@@ -7,7 +7,8 @@ use std::collections::HashSet;
 use std::sync::{Mutex, PoisonError};
 
 use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::model::requests::{Code, DiffRequest, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::{DiffRequest, Failure};
 use value::{Urn, Value};
 
 use crate::resources::inputs::field;
@@ -25,7 +26,7 @@ impl Unimported {
     pub(crate) fn note(&self, diff: &DiffRequest) {
         let mut keys = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if diff.id == ID && diff.urn.type_token() == super::TOKEN {
-            let skipped = field(&diff.olds, "data").and_then(|data| data.get("skipped")?.as_array());
+            let skipped = field(&diff.state.outputs, "data").and_then(|data| data.get("skipped")?.as_array());
             keys.extend(skipped.into_iter().flatten().filter_map(Value::as_str).map(str::to_owned));
         } else if !keys.is_empty() {
             keys.remove(&key(&diff.urn));

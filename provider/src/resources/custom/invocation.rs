@@ -12,7 +12,8 @@ use aws::cloud_control::backoff::poll_delay;
 use aws::services::{MAX_URL_VALIDITY, ObjectLocation, ServiceError};
 use lifecycle::cloud::CloudControl;
 use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::{CheckFailure, Code, Failure};
+use lifecycle::model::requests::{CheckFailure, Code};
+use lifecycle::requests::Failure;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 use value::{Map, Urn};
 
@@ -102,7 +103,7 @@ impl<'a> Call<'a> {
             return;
         }
         for request_id in self.journaled.into_inner().unwrap_or_else(PoisonError::into_inner) {
-            self.clients.records.journal.end_event(self.urn.as_str(), &request_id);
+            self.clients.journal.end_event(self.urn.as_str(), &request_id);
         }
     }
 
@@ -124,11 +125,7 @@ impl<'a> Call<'a> {
         };
 
         if matches!(event, Event::Create | Event::Update { .. }) {
-            self.clients.records.journal.begin_event(
-                self.urn.as_str(),
-                request_id,
-                &self.secrets.hide(object.to_string()),
-            );
+            self.clients.journal.begin_event(self.urn.as_str(), request_id, &self.secrets.hide(object.to_string()));
             self.journaled.lock().unwrap_or_else(PoisonError::into_inner).push(request_id.to_owned());
         }
 
@@ -145,7 +142,7 @@ impl<'a> Call<'a> {
 
         let mut response = Response::parse(&body);
         if let Some(id) = &response.physical_id {
-            self.clients.records.journal.note_response(self.urn.as_str(), request_id, &self.secrets.hide(id.clone()));
+            self.clients.journal.note_response(self.urn.as_str(), request_id, &self.secrets.hide(id.clone()));
         }
         if response.status != Status::Invalid {
             self.best_effort(self.warn_about_second_response(&object, &response)).await;

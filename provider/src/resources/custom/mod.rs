@@ -31,16 +31,16 @@
 //! with the physical id or the location of the response, and the user must delete what the function created.
 
 use aws::cloud_control::AwsCloud;
-use aws::journal::claims::Instance;
-use aws::records::RunRecords;
+use aws::journal::Journal;
 use aws::services::Services;
-use lifecycle::model::requests::{
-    CheckRequest, CheckResult, Code, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest, ReadResult,
-};
+use lifecycle::model::requests::{CheckResult, Code};
+use lifecycle::requests::{CheckRequest, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest, ReadResult};
+use lifecycle::state::entry::StateEntry;
 use tokio_util::sync::CancellationToken;
 use value::{Map, Value};
 
 use super::inputs::{changes, field, recorded};
+use crate::claims::{Claims, Instance};
 use messages::{INPUTS, Inputs};
 use state::{Creation, State};
 
@@ -63,7 +63,8 @@ pub(crate) struct CustomResource<'a> {
     pub cancellation: &'a CancellationToken,
     /// Canceled when the process is ending, after which the engine may not receive a result.
     pub shutdown: &'a CancellationToken,
-    pub records: &'a RunRecords,
+    pub journal: &'a Journal,
+    pub claims: &'a Claims,
     pub region: &'a str,
 }
 
@@ -76,7 +77,7 @@ pub(crate) fn check(request: &mut CheckRequest) -> CheckResult {
 }
 
 pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
-    let state = State::parse(&request.id, &request.olds, request.old_inputs.as_ref())?;
+    let state = State::parse(&request.id, &request.state, request.old_inputs.as_ref())?;
     // As after a rollback in CloudFormation, the function gets a Delete event and then a new Create event.
     let replaces = (state.creation() != Creation::Succeeded).then(|| state::PHYSICAL_ID.to_owned());
     Ok(DiffResult {
@@ -89,15 +90,15 @@ pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
     })
 }
 
-/// The outputs of a resource that CloudFormation has created, unless its service token is not a function.
-pub(crate) fn adopted(inputs: &Map, physical_id: &str, data: Value) -> Option<Map> {
+/// The entry of a resource that CloudFormation has created, unless its service token is not a function.
+pub(crate) fn adopted(inputs: &Map, physical_id: &str, data: Value) -> Option<StateEntry> {
     let function = field(inputs, "serviceToken")?.unsecret().as_str()?;
-    messages::is_function_arn(function).then(|| State::adopted(inputs.clone(), physical_id, data).to_map())
+    messages::is_function_arn(function).then(|| State::adopted(inputs.clone(), physical_id, data).to_entry())
 }
 
 /// The physical id of a stored resource, and the request that created it.
-pub(crate) fn identity(id: &str, outputs: &Map) -> Option<(String, Instance)> {
-    let state = State::parse(id, outputs, None).ok()?;
+pub(crate) fn identity(id: &str, entry: &StateEntry) -> Option<(String, Instance)> {
+    let state = State::parse(id, entry, None).ok()?;
     Some((state.physical_id().to_owned(), mark(&state)))
 }
 
@@ -107,7 +108,7 @@ fn mark(state: &State) -> Instance {
 
 /// Returns the state unchanged, because the protocol has no read event.
 pub(crate) fn read(request: ReadRequest) -> Result<ReadResult, Failure> {
-    let Some(properties) = request.properties.filter(|state| !state.is_empty()) else {
+    if request.state.is_empty() {
         let message = if request.id == guard::ID {
             let step = guard::import_step(&request.urn);
             format!("the program's resources are not imported yet, so this run would create them again; {step}")
@@ -115,10 +116,10 @@ pub(crate) fn read(request: ReadRequest) -> Result<ReadResult, Failure> {
             "a custom resource cannot be imported, because its protocol has no read event; create it instead".to_owned()
         };
         return Err(Failure::Refused { code: Code::Unimplemented, message });
-    };
+    }
     let inputs = match request.inputs.filter(|inputs| !inputs.is_empty()) {
         Some(inputs) => inputs,
-        None => recorded(&properties, None)?.clone(),
+        None => recorded(&request.state, None)?.clone(),
     };
-    Ok(Some(ReadFound { id: request.id, properties, inputs }))
+    Ok(Some(ReadFound { id: request.id, state: request.state, inputs }))
 }

@@ -3,8 +3,10 @@
 use aws::clock;
 use lifecycle::diagnostics::commands::Pulumi;
 use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::{Code, Failure, UpdateRequest};
+use lifecycle::model::requests::Code;
 use lifecycle::operations::advice::held_stack::{self, Unfinished};
+use lifecycle::requests::{Failure, UpdateRequest};
+use lifecycle::state::entry::StateEntry;
 use value::Map;
 
 use super::CustomResource;
@@ -14,26 +16,27 @@ use super::state::{self, Creation, Physical, State};
 use crate::resources::inputs::changes;
 
 impl CustomResource<'_> {
-    pub(crate) async fn update(self, request: UpdateRequest) -> Result<Map, Failure> {
-        let UpdateRequest { id, urn, olds, news, old_inputs, timeout, .. } = request;
-        let stored = State::parse(&id, &olds, old_inputs.as_ref())?;
+    pub(crate) async fn update(self, request: UpdateRequest) -> Result<StateEntry, Failure> {
+        let UpdateRequest { id, urn, state: entry, news, old_inputs, timeout, .. } = request;
+        let stored = State::parse(&id, &entry, old_inputs.as_ref())?;
         if request.preview {
             let plan = stored.plan(&news);
             let only_cleans_up = !stored.leftovers().is_empty()
                 && !plan.update
                 && plan.roll_back.is_none()
                 && stored.open_requests().is_empty();
-            return Ok(if only_cleans_up { olds } else { state::preview(&news) });
+            return Ok(if only_cleans_up { entry } else { state::preview(&news) });
         }
 
         let route = Inputs::parse(&news)?.route;
-        let call = Call::new(self, &urn, timeout, Secrets::of([&olds, &news].into_iter().chain(&old_inputs)));
+        let call =
+            Call::new(self, &urn, timeout, Secrets::of([&state::values(&entry), &news].into_iter().chain(&old_inputs)));
         // An error hook retries a failed Create with Update, but a function never expects that event after such a failure.
         if stored.creation() != Creation::Succeeded {
             call.delete(stored).await?;
             let result = call.create(news).await;
             call.finish();
-            return result.map(|created| created.properties);
+            return result.map(|created| created.state);
         }
 
         let advised = |failure| match stored.is_unfinished() {
@@ -48,11 +51,11 @@ impl CustomResource<'_> {
         call.finish();
 
         match result.map_err(advised) {
-            Ok(()) => Ok(state.to_map()),
+            Ok(()) => Ok(state.to_entry()),
             Err(failure) if state == stored => Err(failure),
             Err(failure) => Err(Failure::InitFailed {
                 id,
-                properties: state.to_map(),
+                state: Box::new(state.to_entry()),
                 inputs: old_inputs.unwrap_or_else(|| stored.inputs().clone()),
                 message: failure.to_string(),
             }),

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use lifecycle::model::convert::from_cfn::VERBATIM_KEYS;
 use lifecycle::model::dynamic_type;
-use lifecycle::model::requests::{CheckFailure, Failure};
+use lifecycle::model::requests::CheckFailure;
+use lifecycle::requests::Failure;
 use metadata::model::{self, AutoName, EqualityHint, Handler, Handlers, NameForm, Tags, TagsStyle, Type};
 use metadata::view::Resource;
 use value::{Map, Value};
@@ -75,6 +76,7 @@ impl Definition {
             handlers: Handlers { create: handler(), read: None, update: handler(), delete: handler(), list: None },
             ..model::Resource::default()
         })
+        .map_err(|error| Failure::invalid_argument(error.to_string()))
     }
 }
 

@@ -8,9 +8,9 @@ use lifecycle::Lifecycle;
 use lifecycle::cloud::CloudControl;
 use lifecycle::inputs::validate::Schema;
 use lifecycle::model::nulls;
-use lifecycle::model::requests::{Failure, ReadRequest, ReadResult};
 use lifecycle::model::resource_type::ResourceType;
-use lifecycle::state::checkpoint;
+use lifecycle::requests::{Failure, ReadRequest, ReadResult};
+use lifecycle::state::entry::StateEntry;
 use value::{Map, Value};
 
 use super::definition::Definition;
@@ -27,14 +27,15 @@ impl Extension {
         let (type_name, identifier) = parse_id(&request.id)?;
         let built_in = (self.built_in)(type_name);
         let mut inputs = Map::from([(TYPE.to_owned(), type_name.into())]);
-        let request = ReadRequest { id: identifier.to_owned(), properties: None, inputs: None, ..request.clone() };
+        let request =
+            ReadRequest { id: identifier.to_owned(), state: StateEntry::default(), inputs: None, ..request.clone() };
 
         // Only declared properties become inputs, so a first read finds out which ones the resource has.
         let probe = Definition::parse(&inputs)?.untyped_metadata(&Map::new())?;
         let Some(found) = Self::read_with(self.lifecycle(probe, None), &inputs, request.clone(), cloud).await? else {
             return Ok(None);
         };
-        let live = found.properties.get(super::OUTPUTS).and_then(Value::as_object).cloned().unwrap_or_default();
+        let live = found.state.outputs.get(super::OUTPUTS).and_then(Value::as_object).cloned().unwrap_or_default();
 
         let (mut read_only, mut validator) = (Vec::new(), None);
         match self.type_schema(type_name, sources).await {
@@ -73,7 +74,7 @@ impl Extension {
             let mut properties = flatten_inputs(&found.inputs);
             nulls::remove_unset_cfn(built_in, &mut properties);
             found.inputs = nest_inputs(&found.inputs, properties);
-            checkpoint::put(&mut found.properties, found.inputs.clone());
+            found.state.inputs = Some(found.inputs.clone());
         }
         Ok(found)
     }

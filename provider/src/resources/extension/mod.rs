@@ -16,13 +16,14 @@ use aws::cloud_control::AwsCloud;
 use lifecycle::Lifecycle;
 use lifecycle::inputs::validate::Schema;
 use lifecycle::model::nulls;
-use lifecycle::model::requests::{
-    ChangeKind, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult,
-    Failure, ReadFound, ReadRequest, ReadResult, Settings, UpdateRequest,
-};
+use lifecycle::model::requests::{ChangeKind, CheckResult, Settings};
 use lifecycle::model::resource_type::ResourceType;
 use lifecycle::records::Records;
-use lifecycle::state::stored::StoredState;
+use lifecycle::requests::{
+    CheckRequest, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest,
+    ReadResult, UpdateRequest,
+};
+use lifecycle::state::entry::StateEntry;
 use metadata::view::Resource;
 use value::{Map, Unknown, Value};
 
@@ -116,7 +117,7 @@ impl Extension {
         records: Option<&dyn Records>,
         sources: Sources<'_>,
     ) -> Result<DiffResult, Failure> {
-        let (olds, news) = (inputs::recorded(&request.olds, request.old_inputs.as_ref())?, &request.news);
+        let (olds, news) = (inputs::recorded(&request.state, request.old_inputs.as_ref())?, &request.news);
         let type_changed = !changes(&[TYPE], olds, news).is_empty();
         let mut diff = match type_changed || is_unknown(news, PROPERTIES) {
             true => DiffResult { detailed: changes(&[PROPERTIES], olds, news), ..DiffResult::default() },
@@ -140,13 +141,17 @@ impl Extension {
         sources: Sources<'_>,
     ) -> Result<DiffResult, Failure> {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
-        let (mut definition, olds) = (Definition::parse(&request.news)?, flatten_state(&request.olds));
+        let (mut definition, state) = (Definition::parse(&request.news)?, flatten_state(&request.state));
         if let Some(built_in) = (self.built_in)(&definition.type_name) {
-            definition.create_only.extend(identifier::changed_parts(built_in, [&old_properties, &olds], &news));
+            definition.create_only.extend(identifier::changed_parts(
+                built_in,
+                [&old_properties, &state.outputs],
+                &news,
+            ));
         }
 
         // Only the note of a refresh makes a Diff look at omitted properties.
-        let watched = match StoredState::has_any_note(&olds) {
+        let watched = match state.has_drift_note() {
             true => self.watched(&definition.type_name, &news, sources).await,
             false => None,
         };
@@ -154,7 +159,7 @@ impl Extension {
         let flat = DiffRequest {
             id: request.id.clone(),
             urn: request.urn.clone(),
-            olds,
+            state,
             news,
             old_inputs: Some(flatten_inputs(latest(request.old_inputs.as_ref(), old_inputs))),
             ignore_changes: flatten_paths(&request.ignore_changes),
@@ -182,17 +187,17 @@ impl Extension {
     pub(crate) async fn create(
         self,
         request: CreateRequest,
-        records: &dyn Records,
+        records: Option<&dyn Records>,
         cloud: &AwsCloud,
     ) -> Result<CreateResult, Failure> {
         if request.preview {
-            return Ok(CreateResult { id: String::new(), properties: unknown_outputs() });
+            return Ok(CreateResult { id: String::new(), state: unknown_outputs() });
         }
         let inputs = request.properties;
         let properties = flatten_inputs(&inputs);
-        let lifecycle = self.lifecycle(Definition::parse(&inputs)?.metadata(&[&properties])?, Some(records));
+        let lifecycle = self.lifecycle(Definition::parse(&inputs)?.metadata(&[&properties])?, records);
         match lifecycle.create(CreateRequest { properties, ..request }, cloud).await {
-            Ok(created) => Ok(CreateResult { id: created.id, properties: nest_state(&inputs, created.properties) }),
+            Ok(created) => Ok(CreateResult { id: created.id, state: nest_state(&inputs, created.state) }),
             Err(failure) => Err(nest_failure(&inputs, failure)),
         }
     }
@@ -200,20 +205,19 @@ impl Extension {
     pub(crate) async fn read(
         self,
         request: ReadRequest,
-        records: &dyn Records,
+        records: Option<&dyn Records>,
         cloud: &AwsCloud,
         sources: Sources<'_>,
     ) -> Result<ReadResult, Failure> {
-        let state = request.properties.clone().unwrap_or_default();
-        let Ok(inputs) = inputs::recorded(&state, request.inputs.as_ref()) else {
+        let Ok(inputs) = inputs::recorded(&request.state, request.inputs.as_ref()) else {
             return self.import(request, cloud, sources).await;
         };
         let (definition, properties) = (Definition::parse(inputs)?, flatten_inputs(inputs));
         let watched = self.watched(&definition.type_name, &properties, sources).await;
-        let lifecycle = self.lifecycle(definition.metadata(&[&properties])?, Some(records)).watching(watched);
+        let lifecycle = self.lifecycle(definition.metadata(&[&properties])?, records).watching(watched);
         let settings = latest(request.inputs.as_ref(), inputs);
         let flat =
-            ReadRequest { properties: Some(flatten_state(&state)), inputs: Some(flatten_inputs(settings)), ..request };
+            ReadRequest { state: flatten_state(&request.state), inputs: Some(flatten_inputs(settings)), ..request };
         Self::read_with(lifecycle, settings, flat, cloud).await
     }
 
@@ -226,7 +230,7 @@ impl Extension {
         let found = lifecycle.read(request, cloud).await;
         Ok(found.map_err(|failure| nest_failure(inputs, failure))?.map(|found| ReadFound {
             id: found.id,
-            properties: nest_state(inputs, found.properties),
+            state: nest_state(inputs, found.state),
             inputs: nest_inputs(inputs, found.inputs),
         }))
     }
@@ -234,11 +238,11 @@ impl Extension {
     pub(crate) async fn update(
         self,
         request: UpdateRequest,
-        records: &dyn Records,
+        records: Option<&dyn Records>,
         cloud: &AwsCloud,
         sources: Sources<'_>,
-    ) -> Result<Map, Failure> {
-        let recorded = inputs::recorded(&request.olds, request.old_inputs.as_ref());
+    ) -> Result<StateEntry, Failure> {
+        let recorded = inputs::recorded(&request.state, request.old_inputs.as_ref());
         let keeps_type = recorded.as_ref().is_ok_and(|olds| changes(&[TYPE], olds, &request.news).is_empty());
         // A preview goes on only for the stops and warnings of the plan.
         if request.preview && (!keeps_type || is_incomplete(&request.news) || Definition::parse(&request.news).is_err())
@@ -254,19 +258,19 @@ impl Extension {
         }
 
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
-        let dropped = dropped_properties(&request.olds, [&old_properties, &news]);
+        let dropped = dropped_properties(&request.state, [&old_properties, &news]);
         let definition = Definition::parse(&request.news)?;
         let resource = definition.metadata(&[&old_properties, &news, &dropped])?;
         let watched = self.watched(&definition.type_name, &news, sources).await;
         let flat = UpdateRequest {
-            olds: flatten_state(&request.olds),
+            state: flatten_state(&request.state),
             news,
             old_inputs: Some(flatten_inputs(latest(request.old_inputs.as_ref(), old_inputs))),
             ignore_changes: flatten_paths(&request.ignore_changes),
             ..request
         };
 
-        match self.lifecycle(resource, Some(records)).watching(watched).update(flat, cloud).await {
+        match self.lifecycle(resource, records).watching(watched).update(flat, cloud).await {
             Ok(_) if request.preview => Ok(unknown_outputs()),
             Ok(state) => Ok(nest_state(&request.news, state)),
             Err(failure) => Err(nest_failure(old_inputs, failure)),
@@ -276,19 +280,18 @@ impl Extension {
     pub(crate) async fn delete(
         self,
         request: DeleteRequest,
-        state: &Map,
         old_inputs: &Map,
         cloud: &AwsCloud,
     ) -> Result<(), Failure> {
-        let definition = Definition::parse(inputs::recorded(state, Some(old_inputs))?)?;
+        let definition = Definition::parse(inputs::recorded(&request.state, Some(old_inputs))?)?;
         self.lifecycle(definition.untyped_metadata(&Map::new())?, None)
-            .delete(request, &flatten_state(state), cloud)
+            .delete(DeleteRequest { state: flatten_state(&request.state), ..request }, cloud)
             .await
             .map_err(|failed| failed.failure)
     }
 
     /// The CloudFormation type of a stored resource.
-    pub(crate) fn type_name(state: &Map) -> Option<&str> {
+    pub(crate) fn type_name(state: &StateEntry) -> Option<&str> {
         inputs::string(inputs::recorded(state, None).ok()?, TYPE).ok()
     }
 
@@ -308,8 +311,8 @@ fn is_incomplete(inputs: &Map) -> bool {
         || SETTINGS.iter().any(|name| field(inputs, name).is_some_and(Value::contains_unknown))
 }
 
-fn unknown_outputs() -> Map {
-    Map::from([(OUTPUTS.to_owned(), Unknown::String.into())])
+fn unknown_outputs() -> StateEntry {
+    StateEntry::new(Map::from([(OUTPUTS.to_owned(), Unknown::String.into())]), None)
 }
 
 /// Makes `ignoreChanges` paths relative to `properties`, and drops the others.

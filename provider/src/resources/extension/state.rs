@@ -1,12 +1,10 @@
 //! Converts between an `ExtensionResource`'s stored format and the flat inputs and state of a standard resource.
 //!
 //! The stored format is the Go provider's: inputs hold the desired state under `properties`, and the state holds the live
-//! model under `outputs`, beside the provider's own `__` keys.
+//! model under `outputs`.
 
-use lifecycle::model::requests::Failure;
-use lifecycle::state::checkpoint;
-use lifecycle::state::stored::StoredState;
-use lifecycle::state_keys::is_reserved;
+use lifecycle::requests::Failure;
+use lifecycle::state::entry::{StateEntry, is_reserved};
 use value::{Map, Value};
 
 use super::{OUTPUTS, PROPERTIES};
@@ -26,40 +24,36 @@ pub(super) fn nest_inputs(inputs: &Map, properties: Map) -> Map {
     settings.map(|(name, value)| (name.clone(), value.clone())).chain([(PROPERTIES.to_owned(), properties)]).collect()
 }
 
-pub(super) fn flatten_state(state: &Map) -> Map {
-    let mut flat = entries(state.get(OUTPUTS));
-    flat.extend(state.iter().filter(|(key, _)| is_reserved(key)).map(|(key, value)| (key.clone(), value.clone())));
-    if let Some(inputs) = checkpoint::inputs(state) {
-        checkpoint::put(&mut flat, flatten_inputs(inputs));
-    }
+pub(super) fn flatten_state(state: &StateEntry) -> StateEntry {
+    let mut flat = state.clone();
+    flat.outputs.retain(|key, _| is_reserved(key));
+    flat.outputs.extend(entries(state.outputs.get(OUTPUTS)));
+    flat.inputs = state.inputs.as_ref().map(flatten_inputs);
     flat
 }
 
 /// The properties that an unfinished update sent and that no inputs have. A patch removes only declared properties.
-pub(super) fn dropped_properties(state: &Map, inputs: [&Map; 2]) -> Map {
-    let mut sent = StoredState::sent_properties(state);
+pub(super) fn dropped_properties(state: &StateEntry, inputs: [&Map; 2]) -> Map {
+    let mut sent = state.sent_properties().cloned().unwrap_or_default();
     sent.retain(|name, _| !inputs.iter().any(|inputs| inputs.contains_key(name)));
     sent
 }
 
-pub(super) fn nest_state(inputs: &Map, flat: Map) -> Map {
-    let (mut state, outputs): (Map, Map) = flat.into_iter().partition(|(key, _)| is_reserved(key));
-    let properties = checkpoint::inputs(&state).cloned().unwrap_or_default();
-    checkpoint::put(&mut state, nest_inputs(inputs, properties));
-    state.insert(OUTPUTS.to_owned(), outputs.into());
+pub(super) fn nest_state(inputs: &Map, mut state: StateEntry) -> StateEntry {
+    let outputs = Map::from_iter(state.outputs.extract_if(.., |key, _| !is_reserved(key)));
+    state.outputs.insert(OUTPUTS.to_owned(), outputs.into());
+    state.inputs = Some(nest_inputs(inputs, state.inputs.take().unwrap_or_default()));
     state
 }
 
 /// Converts the partial state that a failure carries.
 pub(super) fn nest_failure(inputs: &Map, failure: Failure) -> Failure {
-    match failure {
-        Failure::InitFailed { id, properties, inputs: flat_inputs, message } => Failure::InitFailed {
-            id,
-            properties: nest_state(inputs, properties),
-            inputs: nest_inputs(inputs, flat_inputs),
-            message,
-        },
-        Failure::Refused { .. } => failure,
+    let Failure::InitFailed { id, state, inputs: flat_inputs, message } = failure else { return failure };
+    Failure::InitFailed {
+        id,
+        state: Box::new(nest_state(inputs, *state)),
+        inputs: nest_inputs(inputs, flat_inputs),
+        message,
     }
 }
 
@@ -74,8 +68,12 @@ fn entries(object: Option<&Value>) -> Map {
 
 /// Lets `edit` see the type, the state and the new inputs with the properties at the top level. Its changes to the state
 /// count if it returns true.
-pub(crate) fn with_flat_state(state: &mut Map, news: &Map, edit: impl FnOnce(&str, &mut Map, &Map) -> bool) {
-    let Some(inputs) = checkpoint::inputs(state) else { return };
+pub(crate) fn with_flat_state(
+    state: &mut StateEntry,
+    news: &Map,
+    edit: impl FnOnce(&str, &mut StateEntry, &Map) -> bool,
+) {
+    let Some(inputs) = &state.inputs else { return };
     let Some(cfn_type) = inputs.get(super::TYPE).and_then(|name| name.unsecret().as_str()) else { return };
     let mut flat = flatten_state(state);
     if edit(cfn_type, &mut flat, &flatten_inputs(news)) {

@@ -6,7 +6,8 @@ use aws::cloud_control::notices::NoticeKind;
 use aws::services::{LiveObject, ObjectLocation, ServiceError};
 use lifecycle::diagnostics::commands::Pulumi;
 use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::Failure;
 use tokio::time::Instant;
 use value::Urn;
 

@@ -1,18 +1,17 @@
 //! Deletes the versions of an object that this resource wrote. An imported object is deleted by key instead.
 
 use aws::cloud_control::notices::NoticeKind;
-use aws::journal::claims::{Instance, Key};
 use aws::services::{LiveObject, ObjectLocation, ServiceError};
-use lifecycle::model::requests::{DeleteRequest, Failure};
-use value::Map;
+use lifecycle::requests::{DeleteRequest, Failure};
 
 use super::BucketObject;
 use super::call::{Call, failure};
 use super::state::{NULL_VERSION, Ownership, State, Write};
+use crate::claims::{Instance, Key};
 
 impl BucketObject<'_> {
-    pub(crate) async fn delete(self, request: DeleteRequest, outputs: &Map) -> Result<(), Failure> {
-        let state = State::parse(&request.id, outputs)?;
+    pub(crate) async fn delete(self, request: DeleteRequest) -> Result<(), Failure> {
+        let state = State::parse(&request.id, &request.state)?;
         let call = Call::new(self, &request.urn, request.timeout, request.secrets.unwrap_or_default());
         call.bounded(async { call.delete(&state).await.map_err(|error| failure("delete", &state.location, error)) })
             .await

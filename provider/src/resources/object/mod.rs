@@ -13,15 +13,17 @@
 //! | `write`, `read`, `delete` | the operations |
 
 use aws::cloud_control::AwsCloud;
-use aws::journal::claims::{Claims, Instance};
 use aws::journal::uploads::Uploads;
 use aws::services::Services;
-use lifecycle::model::requests::{CheckFailure, CheckRequest, CheckResult, DiffRequest, DiffResult, Failure};
+use lifecycle::model::requests::{CheckFailure, CheckResult};
+use lifecycle::requests::{CheckRequest, DiffRequest, DiffResult, Failure};
+use lifecycle::state::entry::StateEntry;
 use lifecycle::state::secrets::secret_if;
 use tokio_util::sync::CancellationToken;
 use value::{Map, Unknown, Urn, Value};
 
 use super::inputs::{changes, field, invalid};
+use crate::claims::{Claims, Instance};
 use exclude::EXCLUDE;
 use inputs::{DIGEST, Inputs, SOURCE};
 use state::State;
@@ -103,7 +105,7 @@ fn has_old_source(request: &CheckRequest) -> bool {
 }
 
 pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
-    let state = State::parse(&request.id, &request.olds)?;
+    let state = State::parse(&request.id, &request.state)?;
     let news = Inputs::parse(&request.news)?;
     let mut result = plan::diff(&state, &news, &request.ignore_changes);
     // Patterns matter only through the digest, so they appear in a plan only as a cause of other content.
@@ -118,14 +120,13 @@ pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
 }
 
 /// Distinguishes a stored object from another resource at the same key.
-pub(crate) fn mark(id: &str, outputs: &Map) -> Option<Instance> {
-    Some(Instance::Token(Some(State::parse(id, outputs).ok()?.record.instance)))
+pub(crate) fn mark(id: &str, entry: &StateEntry) -> Option<Instance> {
+    Some(Instance::Token(Some(State::parse(id, entry).ok()?.record.instance)))
 }
 
 /// Lets a later forced replacement overwrite the stored object, although a new name or provider has changed its owner mark.
-pub(crate) fn record_owned_write(uploads: &Uploads, urn: &Urn, id: &str, outputs: &Map, inputs: &Map) {
-    let Some(State { location, record }) = field(inputs, inputs::KEY).and_then(|_| State::parse(id, outputs).ok())
-    else {
+pub(crate) fn record_owned_write(uploads: &Uploads, urn: &Urn, id: &str, entry: &StateEntry, inputs: &Map) {
+    let Some(State { location, record }) = field(inputs, inputs::KEY).and_then(|_| State::parse(id, entry).ok()) else {
         return;
     };
     let owner = write::owner(uploads, urn, &location);

@@ -4,7 +4,7 @@
 
 use aws::services::{LiveObject, ObjectLocation};
 use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::{Failure, ReadFound, ReadRequest, ReadResult};
+use lifecycle::requests::{Failure, ReadFound, ReadRequest, ReadResult};
 use value::Map;
 
 use super::BucketObject;
@@ -19,10 +19,10 @@ impl BucketObject<'_> {
         let call = Call::new(self, &request.urn, request.timeout, Secrets::default());
         let location = state::parse_id(&request.id)?;
         let Some(live) = call.bounded(call.head(&location)).await? else { return Ok(None) };
-        let (state, inputs) = match request.properties.filter(State::is_in) {
-            Some(outputs) => {
+        let (state, inputs) = match State::is_in(&request.state) {
+            true => {
                 let (mut state, mut inputs) =
-                    (State::parse(&request.id, &outputs)?, request.inputs.unwrap_or_default());
+                    (State::parse(&request.id, &request.state)?, request.inputs.unwrap_or_default());
                 let tags = match state.record.settings.has_tags() {
                     true => call.bounded(call.tags(&location)).await?,
                     false => None,
@@ -30,9 +30,9 @@ impl BucketObject<'_> {
                 refresh(&mut state.record, &mut inputs, &live, tags);
                 (state, inputs)
             }
-            None => call.bounded(call.import(location, &live)).await?,
+            false => call.bounded(call.import(location, &live)).await?,
         };
-        Ok(Some(ReadFound { id: request.id, properties: state.to_map(), inputs }))
+        Ok(Some(ReadFound { id: request.id, state: state.to_entry(), inputs }))
     }
 }
 

@@ -4,15 +4,18 @@ use aws::services::{LiveObject, ObjectLocation, Revision};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::Failure;
+use lifecycle::state::entry::StateEntry;
 use lifecycle::state::secrets::secret_if;
-use lifecycle::state_keys::OBJECT;
 use serde::{Deserialize, Serialize};
 use value::{Map, Unknown, Value};
 
 use super::inputs::{BUCKET, Inputs, KEY, Secrecy, UNKNOWN};
 use super::settings::Settings;
 
+/// The hidden key of the [`Record`].
+const OBJECT: &str = "__object";
 const SHA256: &str = "sha256";
 const VERSION: &str = "versionId";
 /// The version ID of an object that was written while versioning was off. Unlike the others, it can be overwritten.
@@ -23,7 +26,7 @@ pub(super) struct State {
     pub record: Record,
 }
 
-/// The value of [`OBJECT`].
+/// The uploads by which a resource recognizes its own object.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(super) struct Record {
@@ -122,12 +125,12 @@ impl Record {
 
 impl State {
     /// Whether the outputs have a record. Those of an import have none.
-    pub(super) fn is_in(outputs: &Map) -> bool {
-        outputs.contains_key(OBJECT)
+    pub(super) fn is_in(entry: &StateEntry) -> bool {
+        entry.outputs.contains_key(OBJECT)
     }
 
-    pub(super) fn parse(id: &str, outputs: &Map) -> Result<Self, Failure> {
-        let json = outputs.get(OBJECT).and_then(|record| value::json::to_json(record.unsecret()).ok());
+    pub(super) fn parse(id: &str, entry: &StateEntry) -> Result<Self, Failure> {
+        let json = entry.outputs.get(OBJECT).and_then(|record| value::json::to_json(record.unsecret()).ok());
         let record = json.and_then(|json| serde_json::from_value::<Record>(json).ok());
         match record.filter(|record| !record.instance.is_empty()) {
             Some(record) => Ok(Self { location: parse_id(id)?, record }),
@@ -145,7 +148,7 @@ impl State {
         format!("{}/{}", self.location.bucket, self.location.key)
     }
 
-    pub(super) fn to_map(&self) -> Map {
+    pub(super) fn to_entry(&self) -> StateEntry {
         let Self { location, record } = self;
         let mut outputs = location_outputs(&location.bucket, &location.key, record.secrecy);
         outputs.insert(SHA256.to_owned(), secret_if(record.secrecy.content, record.sha256.as_str().into()));
@@ -153,16 +156,16 @@ impl State {
         // An ETag is usually the MD5 of the content.
         let stored = value::json::from_json(&serde_json::to_value(record).unwrap_or_default());
         outputs.insert(OBJECT.to_owned(), secret_if(record.secrecy.content || record.secrecy.settings, stored));
-        outputs
+        StateEntry::new(outputs, None)
     }
 }
 
 /// Returns the outputs of an upload that has not happened yet.
-pub(super) fn preview(inputs: &Inputs, key: Option<&str>) -> Map {
+pub(super) fn preview(inputs: &Inputs, key: Option<&str>) -> StateEntry {
     let mut outputs = location_outputs(&inputs.bucket, key.unwrap_or(UNKNOWN), inputs.secrecy);
     outputs.insert(SHA256.to_owned(), secret_if(inputs.secrecy.content, output(UNKNOWN)));
     outputs.insert(VERSION.to_owned(), output(UNKNOWN));
-    outputs
+    StateEntry::new(outputs, None)
 }
 
 /// Parses `BUCKET/KEY`, optionally after `s3://`.

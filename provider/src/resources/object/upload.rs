@@ -9,7 +9,8 @@ use bytes::Bytes;
 use futures_util::StreamExt as _;
 use futures_util::stream::FuturesUnordered;
 use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::Failure;
 use tokio::sync::mpsc::Receiver;
 
 use super::call::{Call, concurrent_write, failure_in};

@@ -6,10 +6,12 @@ use aws::services::{Attributes, Condition, LiveObject, ObjectLocation};
 use lifecycle::diagnostics::commands::{self, Pulumi};
 use lifecycle::diagnostics::manual::Topic;
 use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::{Code, CreateRequest, CreateResult, Failure, UpdateRequest};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::{CreateRequest, CreateResult, Failure, UpdateRequest};
+use lifecycle::state::entry::StateEntry;
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
-use value::{Map, Urn};
+use value::Urn;
 
 use super::BucketObject;
 use super::call::Call;
@@ -23,7 +25,7 @@ impl BucketObject<'_> {
     pub(crate) async fn create(self, request: CreateRequest) -> Result<CreateResult, Failure> {
         let inputs = Inputs::parse(&request.properties)?;
         if request.preview {
-            return Ok(CreateResult { id: String::new(), properties: state::preview(&inputs, inputs.key.as_deref()) });
+            return Ok(CreateResult { id: String::new(), state: state::preview(&inputs, inputs.key.as_deref()) });
         }
         let call = Call::new(self, &request.urn, request.timeout, Secrets::of([&request.properties]));
         let (location, live) = call.bounded(call.claim_key(&inputs)).await?;
@@ -32,12 +34,12 @@ impl BucketObject<'_> {
             state.record.push(Write::of(live));
         }
         call.write(&mut state, (&inputs, Settings::default()), live.as_ref(), inputs.key.is_none()).await?;
-        Ok(CreateResult { id: state.id(), properties: state.to_map() })
+        Ok(CreateResult { id: state.id(), state: state.to_entry() })
     }
 
-    pub(crate) async fn update(self, request: UpdateRequest) -> Result<Map, Failure> {
+    pub(crate) async fn update(self, request: UpdateRequest) -> Result<StateEntry, Failure> {
         let inputs = Inputs::parse(&request.news)?;
-        let mut state = State::parse(&request.id, &request.olds)?;
+        let mut state = State::parse(&request.id, &request.state)?;
         let diff = plan::diff(&state, &inputs, &request.ignore_changes);
         if let Some(name) = diff.replaces.first() {
             return Err(Failure::invalid_argument(format!("this change of {name} needs a replacement of the object")));
@@ -45,7 +47,7 @@ impl BucketObject<'_> {
 
         state.record.secrecy = inputs.secrecy;
         if diff.detailed.is_empty() {
-            return Ok(state.to_map());
+            return Ok(state.to_entry());
         }
 
         let is_other_content = inputs.digest.as_ref() != Some(&state.record.digest);
@@ -78,7 +80,7 @@ impl BucketObject<'_> {
                            keeps its old code; remove `key`, or enable versioning and pass `versionId`";
             call.show(NoticeKind::Warning, message.to_owned()).await;
         }
-        Ok(state.to_map())
+        Ok(state.to_entry())
     }
 }
 

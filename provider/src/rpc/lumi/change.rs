@@ -1,6 +1,7 @@
 //! InspectChange and Update.
 
 use lifecycle::model::place::Object;
+use lifecycle::state::entry::StateEntry;
 use lifecycle::state::stored::StoredState;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
@@ -8,7 +9,7 @@ use tonic::{Request, Status};
 use value::Map;
 
 use super::olds;
-use super::resource::{Resource, field, reject_failures, state};
+use super::resource::{Resource, outputs, reject_failures, state};
 use crate::rpc::{Field, decode};
 
 /// The two sides of a change, after Check.
@@ -25,10 +26,10 @@ pub(super) struct Change {
 }
 
 impl Change {
-    fn state(&self) -> Map {
+    fn state(&self) -> StateEntry {
         let mut state = state(self.olds.clone());
         if self.is_adopted {
-            StoredState::mark_imported(&mut state);
+            state.mark_imported();
         }
         state
     }
@@ -79,12 +80,12 @@ impl Resource {
             )));
         }
         // Every input is compared with AWS, because the engine puts the new id of a replaced resource into both sides.
-        let olds = StoredState::parse(self.metadata, &change.state(), None)
+        let olds = StoredState::of(self.metadata, change.state(), None)
             .with_unknown_failure()
             .with_verified_entries()
-            .serialize();
+            .into_entry();
         let Change { id, news, unmanaged, .. } = change;
-        let request = pb::UpdateRequest { id, urn: self.urn.clone(), olds: field(&olds), news, ..Default::default() };
+        let request = pb::UpdateRequest { id, urn: self.urn.clone(), olds: outputs(olds), news, ..Default::default() };
         let provider = self.provider().await?;
         // The details of a partial update are a pulumirpc message.
         provider.update(Request::new(request)).await.map_err(|error| Status::new(error.code(), error.message()))?;
@@ -99,7 +100,7 @@ impl Resource {
     /// Returns the properties that force a replacement, and all changed ones.
     async fn diff(&self, change: &Change) -> Result<(Vec<String>, Vec<String>), Status> {
         let (id, urn, news) = (change.id.clone(), self.urn.clone(), change.news.clone());
-        let request = pb::DiffRequest { id, urn, olds: field(&change.state()), news, ..Default::default() };
+        let request = pb::DiffRequest { id, urn, olds: outputs(change.state()), news, ..Default::default() };
         let pb::DiffResponse { mut replaces, mut diffs, .. } =
             self.provider().await?.diff(Request::new(request)).await?.into_inner();
         // Diff assumes that an imported resource already has its write-only values.

@@ -3,9 +3,8 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use aws::journal::claims::Key;
 use lifecycle::model::resource_type::ResourceType;
-use lifecycle::state::checkpoint;
+use lifecycle::state::entry::{Placement, StateEntry};
 use protocol::codec::{DecodeOptions, EncodeOptions, Secrets, encode};
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
@@ -15,6 +14,7 @@ use value::{Map, Unknown, Value};
 
 use super::configuration::ensure_configured;
 use super::olds;
+use crate::claims::Key;
 use crate::resources::Kind;
 use crate::rpc::{Field, Provider, decode};
 
@@ -101,7 +101,7 @@ impl Resource {
     /// Returns `None` if the resource does not exist.
     pub(super) async fn get(&self, id: String) -> Result<Option<Map>, Status> {
         // With a checkpoint, Read is a refresh and omits the warnings of an import.
-        let properties = field(&state(Map::new()));
+        let properties = outputs(state(Map::new()));
         let request = pb::ReadRequest { id: id.clone(), urn: self.urn.clone(), properties, ..Default::default() };
         let response = self.provider().await?.read(Request::new(request)).await?.into_inner();
         let Some(mut properties) = decode::optional(&response.properties, DecodeOptions::PLAIN, "state")? else {
@@ -170,12 +170,14 @@ fn current_token(token: &str) -> String {
 }
 
 /// Returns the state of a resource whose outputs equal its inputs.
-pub(super) fn state(inputs: Map) -> Map {
-    let mut state = inputs.clone();
-    checkpoint::put(&mut state, inputs);
-    state
+pub(super) fn state(inputs: Map) -> StateEntry {
+    StateEntry::new(inputs.clone(), Some(inputs))
 }
 
-pub(super) fn field(properties: &Map) -> Field {
+pub(super) fn outputs(state: StateEntry) -> Field {
+    field(&state.encode(Placement::default()))
+}
+
+fn field(properties: &Map) -> Field {
     Some(encode(properties, EncodeOptions::KEEP))
 }

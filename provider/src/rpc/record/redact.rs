@@ -8,7 +8,7 @@ use std::collections::HashMap;
 
 use lifecycle::diagnostics::redact::document;
 use lifecycle::diagnostics::redact::matcher::{MIN_SECRET_LENGTH, SecretMatcher};
-use lifecycle::state_keys;
+use lifecycle::state::entry;
 use protocol::codec::SECRET_SIGNATURE;
 use serde_json::{Value as Json, json};
 use value::Unknown;
@@ -65,7 +65,7 @@ impl Redactor {
                 Some(content) => self.walk(content, true),
                 None => {
                     for (name, field) in fields {
-                        let is_envelope = state_keys::is_envelope(name);
+                        let is_envelope = entry::is_envelope(name);
                         self.walk(if is_envelope { unwrapped(field) } else { field }, secret);
                     }
                 }

@@ -5,8 +5,7 @@
 
 use lifecycle::model::resource_type::is_extension;
 use lifecycle::state::credentials;
-use lifecycle::state::stored::logged;
-use lifecycle::state_keys;
+use lifecycle::state::entry::{self, logged};
 use serde_json::{Value as Json, json};
 
 use super::redact::{Redactor, secret_content, unwrapped};
@@ -137,7 +136,7 @@ fn has_secret(json: &Json) -> bool {
         Json::Array(items) => items.iter().any(has_secret),
         Json::Object(entries) => {
             secret_content(json).is_some()
-                || entries.iter().any(|(name, child)| !state_keys::is_envelope(name) && has_secret(child))
+                || entries.iter().any(|(name, child)| !entry::is_envelope(name) && has_secret(child))
         }
         _ => false,
     }
@@ -145,7 +144,7 @@ fn has_secret(json: &Json) -> bool {
 
 fn is_same_name(pulumi_name: &str, cfn_name: &str) -> bool {
     let pulumi_name = if pulumi_name == "awsId" { "id" } else { pulumi_name };
-    !state_keys::is_envelope(pulumi_name) && letters(pulumi_name).eq(letters(cfn_name))
+    !entry::is_envelope(pulumi_name) && letters(pulumi_name).eq(letters(cfn_name))
 }
 
 fn letters(name: &str) -> impl Iterator<Item = char> {

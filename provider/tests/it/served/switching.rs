@@ -1,7 +1,7 @@
 //! An unchanged program replaces nothing after a switch of providers, a schema refresh or a change of `defaultTags`.
 
-use lifecycle::model::requests::{CheckRequest, CheckResult, DiffRequest, Settings};
-use lifecycle::state::checkpoint;
+use lifecycle::model::requests::{CheckResult, Settings};
+use lifecycle::requests::CheckRequest;
 use metadata::view::{Property, Resource};
 use serde_json::{Value as Json, json};
 use value::Map;
@@ -10,6 +10,7 @@ use super::{Served, json_of, resource};
 use crate::support::calls::{check, diff, embedded_schema};
 use crate::support::deployment::NOTHING;
 use crate::support::samples::samples_of;
+use crate::support::stored::{DiffRequest, checkpoint};
 use crate::support::values::{self, props, state, urn};
 
 const GROUP: &str = "personalize:DatasetGroup";

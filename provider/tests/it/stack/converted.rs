@@ -18,7 +18,7 @@ fn converted(program: &Resource) -> Stack {
 
     let resource = generated::resource("aws-native:rds:DbInstance").unwrap();
     let adopted = Adopted::resource(resource, entry.inputs.clone(), live, REGION);
-    (entry.inputs, entry.outputs) = (adopted.inputs, adopted.outputs);
+    (entry.inputs, entry.outputs) = adopted.encode();
     stack
 }
 

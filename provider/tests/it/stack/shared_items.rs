@@ -1,9 +1,9 @@
 //! An item of a shared list is removed only if a program is known to have dropped it.
 
-use lifecycle::state::checkpoint;
 use serde_json::{Value as Json, json};
 
 use super::driver::{Outcome, Resource, Stack, resource, role};
+use crate::support::stored::checkpoint;
 use crate::support::values::props;
 
 const ASKS: &str = "does not show whether you dropped them";

@@ -8,4 +8,4 @@ pub mod server;
 #[allow(dead_code, reason = "the tests of the rules use the rest")]
 mod rules;
 
-pub use rules::{calls, deployment, fake_cloud, handler, models, random, rng, samples, values};
+pub use rules::{calls, deployment, fake_cloud, handler, models, random, rng, samples, stored, values};

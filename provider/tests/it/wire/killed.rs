@@ -13,7 +13,7 @@ use aws::cloud_control::client::Client;
 use aws::cloud_control::failure::Location;
 use aws::cloud_control::notices::{NoticeKind, Notices};
 use aws::journal::{Journal, Outcome, Place};
-use aws::records::RunRecords;
+use aws::records::ClientRecords;
 use lifecycle::cloud::event::{Event, Status};
 use lifecycle::cloud::{CloudControl, CloudErrorKind};
 use lifecycle::state::outline::Outline;
@@ -135,7 +135,7 @@ impl Notices for Silent {
 /// Simulates a new process, with its own client and a journal loaded from `folder`.
 async fn create(service: Service, folder: &Path) -> String {
     let place = Place::default();
-    let records = RunRecords::open(Some(folder.to_owned()), &place, &place, || Duration::from_secs(1_000_000));
+    let records = ClientRecords::open(Some(folder.to_owned()), &place, &place, || Duration::from_secs(1_000_000));
     let (notices, never) = (Arc::new(Silent), CancellationToken::new());
     let client = Client::new(service, Location::default(), notices, never, 25).with_records(Arc::new(records));
     client.create(&operation(HOUR), &json!({"Size": 1}), &Outline::default()).await.0.unwrap().identifier

@@ -10,7 +10,7 @@ use aws::cloud_control::client::Client;
 use aws::cloud_control::failure::Location;
 use aws::cloud_control::notices::{NoticeKind, Notices, Once};
 use aws::journal::{Journal, Place};
-use aws::records::RunRecords;
+use aws::records::ClientRecords;
 use lifecycle::cloud::event::{Event, Hook, Status};
 use lifecycle::cloud::{CloudErrorKind, Operation};
 use lifecycle::diagnostics::redact::Secrets;
@@ -27,7 +27,7 @@ pub struct Harness {
     pub cancellation: CancellationToken,
     log: Arc<Log>,
     started: Instant,
-    pub records: Arc<RunRecords>,
+    pub records: Arc<ClientRecords>,
 }
 
 #[derive(Default)]
@@ -70,7 +70,7 @@ impl Harness {
     pub fn of_stack(script: &str, folder: &std::path::Path, provider: Option<&str>) -> Self {
         let place = Place { provider: provider.map(str::to_owned), ..Place::default() };
         let records =
-            Arc::new(RunRecords::open(Some(folder.to_owned()), &place, &place, || Duration::from_secs(1_000_000)));
+            Arc::new(ClientRecords::open(Some(folder.to_owned()), &place, &place, || Duration::from_secs(1_000_000)));
         let harness = Self::new(script, 25);
         Self { client: harness.client.with_records(records.clone()), records, ..harness }
     }

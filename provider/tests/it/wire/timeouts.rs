@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use lifecycle::cloud::CloudControl as _;
 use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::model::requests::UpdateRequest;
 
 use super::models;
 use super::script::{Harness, URN, operation};
 use super::waiting::first_line;
 use crate::support::calls::update;
+use crate::support::stored::UpdateRequest;
 
 #[tokio::test(start_paused = true)]
 async fn custom_timeout_covers_the_whole_operation() {

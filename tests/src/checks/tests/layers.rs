@@ -112,30 +112,28 @@ fn scanner_finds_grouped_relative_and_inline_imports() {
     assert_eq!(imports.0.iter().map(|(name, _)| name).collect::<Vec<_>>(), ["a", "b", "c", "d"]);
 }
 
-/// The keys are constants, so a module that reads or writes one has to name it.
+/// The compiler keeps the constants of the keys private, so a module could only spell one out.
 #[test]
-fn only_the_three_state_parsers_name_reserved_keys() {
-    const PARSERS: [&str; 3] = [
-        "crates/lifecycle/src/state/stored/",
-        "provider/src/resources/custom/state/",
-        "provider/src/resources/object/state.rs",
-    ];
+fn only_the_entry_module_spells_hidden_keys() {
+    const ENTRY: &str = "crates/lifecycle/src/state/entry";
     let source = repository();
-    let (mut pending, mut users) = (Vec::from(PROVIDER.map(|folder| source.join(folder).join("src"))), Vec::new());
+    let table = fs::read_to_string(source.join(ENTRY).join("keys.rs")).unwrap();
+    let keys = Vec::from_iter(table.lines().filter_map(|line| line.split_once("const ")?.1.split('"').nth(1)));
+    assert!(keys.contains(&"__inputs"), "{keys:?}");
+
+    let crates = PROVIDER.into_iter().chain(["crates/converter"]);
+    let (mut pending, mut users) = (Vec::from_iter(crates.map(|folder| source.join(folder).join("src"))), Vec::new());
     while let Some(path) = pending.pop() {
+        if path == source.join(ENTRY) || path.file_stem().is_some_and(|name| name == "tests") {
+            continue;
+        }
         if path.is_dir() {
             pending.extend(fs::read_dir(path).unwrap().map(|entry| entry.unwrap().path()));
             continue;
         }
         let text = fs::read_to_string(&path).unwrap();
-        let lines = text.split("#[cfg(test)]\nmod tests {").next().unwrap().lines();
-        let code: String = lines.filter(|line| !line.trim_start().starts_with("//")).collect();
-        let mut names = code.split("state_keys::").skip(1).filter_map(|rest| rest.split([';', '(']).next());
-        if names.any(|names| names.contains(char::is_uppercase)) {
-            users.push(path.strip_prefix(&source).unwrap().to_string_lossy().replace('\\', "/"));
-        }
+        let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
+        users.extend(keys.iter().filter(|key| code.contains(&format!("\"{key}\""))).map(|key| (path.clone(), *key)));
     }
-    assert!(users.contains(&"crates/lifecycle/src/state/stored/mod.rs".to_owned()), "{users:?}");
-    users.retain(|user| !PARSERS.iter().any(|parser| user.starts_with(parser)));
-    assert_eq!(users, Vec::<String>::new());
+    assert_eq!(users, []);
 }

@@ -12,7 +12,8 @@ use lifecycle::diagnostics::redact::Secrets;
 use lifecycle::inputs::validate::Schemas;
 use lifecycle::model::convert::to_cfn;
 use lifecycle::model::place::Object;
-use lifecycle::model::requests::{Code, Failure, UpdateRequest};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::{Failure, UpdateRequest};
 use lifecycle::state::outline::Outline;
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
@@ -30,12 +31,12 @@ pub fn run(data: &[u8]) -> u64 {
     let model = documents.next().map_or_else(|| to_cfn(&old, Object::of(resource)), Ok);
     let Ok(model) = model else { return 1 };
     let Ok(live) = lifecycle::model::convert::from_cfn(&model, resource.properties()) else { return 1 };
-    let olds = lifecycle::state::outputs(resource, live, old.clone());
+    let state = lifecycle::state::of_read(resource, live, old.clone());
     let Ok(urn) = Urn::new("dev", "fuzz", None, thing::TOKEN, "thing") else { return 0 };
     let request = UpdateRequest {
         id: "thing".to_owned(),
         urn,
-        olds,
+        state,
         news: new,
         old_inputs: None,
         ignore_changes: Vec::new(),
@@ -81,8 +82,8 @@ impl CloudControl for Recorder {
 
     async fn update(&self, _: &Operation<'_>, _: &str, patch: &Json) -> Result<Json, UpdateFailure> {
         let operations = patch.as_array().cloned().unwrap_or_default();
-        let applied = verify::applied(&self.model, &operations);
-        assert!(applied.is_ok(), "{:?} on {}: {operations:?}", applied.err(), self.model);
+        let applied = verify::patched(&self.model, patch);
+        assert!(applied.is_some(), "{operations:?} does not apply to {}", self.model);
         *self.operations.lock().unwrap_or_else(PoisonError::into_inner) = operations;
         Ok(applied.unwrap_or_default())
     }

@@ -5,8 +5,8 @@ use lifecycle::cloud::ending::Ending;
 use lifecycle::cloud::error::{CloudErrorKind, CreateFailure};
 use lifecycle::cloud::receipt::{Existence, Receipt};
 use lifecycle::cloud::{CloudControl as _, Created, Model, Operation};
+use lifecycle::state::entry::Creation;
 use lifecycle::state::outline::Outline;
-use lifecycle::state::stored::Creation;
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
@@ -67,7 +67,7 @@ impl<'a, A: Api> Creator<'a, A> {
         if let Ok(Created { identifier, .. }) | Err(CreateFailure::Partial { identifier, .. }) = &outcome {
             client.new_roles.record(self.operation.type_name, identifier, self.desired);
             client.neighbors.created(identifier);
-            if client.records.claims.is_deployment() {
+            if client.records.is_deployment() {
                 self.note_overwriting(identifier).await;
                 client.forget_deleted_creates(self.operation).await;
             }

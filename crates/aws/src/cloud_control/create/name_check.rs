@@ -121,7 +121,7 @@ impl<A: Api> Client<A> {
 
     /// Whether a resource that a read finds must not be overwritten. Only a deployment can import it instead.
     pub(super) fn protects(&self, type_name: &str, identifier: &str) -> bool {
-        self.records.claims.is_deployment() && !self.names.freed.has(type_name, identifier)
+        self.records.is_deployment() && !self.names.freed.has(type_name, identifier)
     }
 
     /// The identifier that the create will have, if someone else could have chosen the same.
@@ -134,7 +134,7 @@ impl<A: Api> Client<A> {
         if let Some(identifier) = explicit_identifier(resource, desired) {
             return Some(identifier).filter(is_chosen);
         }
-        let region = self.location.region.as_deref().filter(|_| self.records.claims.is_deployment())?;
+        let region = self.location.region.as_deref().filter(|_| self.records.is_deployment())?;
         let partition = Partition::of(region);
         let derive = |account: &str| {
             let variables = [

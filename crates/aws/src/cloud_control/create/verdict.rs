@@ -9,7 +9,7 @@
 //! | anything else | open, or rejected and resumed | open | | by the resource |
 
 use lifecycle::cloud::ending::Ending;
-use lifecycle::state::stored::Creation;
+use lifecycle::state::entry::Creation;
 
 use super::ownership::Provenance;
 use crate::journal::Outcome;

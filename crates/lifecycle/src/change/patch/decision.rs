@@ -153,7 +153,7 @@ fn audit(
             || value.is_object()
             || value.as_str().is_some_and(|it| it.trim_start().starts_with(['{', '[']))
     };
-    let may_lose_anything = patch.operations().iter().any(|it| may_be_whole(&it["value"]) || it["op"] == "remove")
+    let may_lose_anything = patch.operations().iter().any(|it| it.value().is_none_or(may_be_whole))
         || ((!patch.is_empty() || patch.must_be_sent) && (state.is_imported() || masks::is_in(model)));
     let Some(patched) = may_lose_anything.then(|| patch.applied_to(model)).flatten() else {
         return Ok(Ok(Removals::default()));

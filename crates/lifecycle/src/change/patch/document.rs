@@ -4,15 +4,16 @@ use std::collections::HashSet;
 use std::fmt;
 
 use json_patch::jsonptr::Token;
-use serde_json::{Value as Json, json};
+use serde_json::Value as Json;
 
 use super::conflict::Conflict;
+use super::operation::Operation;
 use crate::model::marks::Rule;
 
 /// A JSON patch under construction. `Debug` omits the values, which may be plaintext secrets.
 #[derive(Default)]
 pub(crate) struct Patch {
-    operations: Vec<Json>,
+    operations: Vec<Operation>,
     pointer: String,
     /// The pointers of the `add` and `replace` operations.
     set: HashSet<String>,
@@ -38,7 +39,7 @@ impl Patch {
     }
 
     /// The operations, in order.
-    pub(crate) fn operations(&self) -> &[Json] {
+    pub(crate) fn operations(&self) -> &[Operation] {
         &self.operations
     }
 
@@ -48,7 +49,7 @@ impl Patch {
     }
 
     /// Consumes the patch and returns its operations.
-    pub(crate) fn into_operations(self) -> Vec<Json> {
+    pub(crate) fn into_operations(self) -> Vec<Operation> {
         self.operations
     }
 
@@ -59,7 +60,7 @@ impl Patch {
     }
 
     /// Replaces the operations of a complete patch.
-    pub(super) fn with_operations(self, operations: Vec<Json>) -> Self {
+    pub(super) fn with_operations(self, operations: Vec<Operation>) -> Self {
         Self { operations, ..self }
     }
 
@@ -75,69 +76,62 @@ impl Patch {
 
     /// Sets the current path, whether or not it exists.
     pub(super) fn add(&mut self, value: Json) {
-        self.operations.push(json!({ "op": "add", "path": self.pointer, "value": value }));
+        self.operations.push(Operation::Add { path: self.pointer.clone(), value });
         self.set.insert(self.pointer.clone());
     }
 
     /// Replaces the current path, which must exist.
     pub(super) fn replace(&mut self, value: Json) {
-        self.operations.push(json!({ "op": "replace", "path": self.pointer, "value": value }));
+        self.operations.push(Operation::Replace { path: self.pointer.clone(), value });
         self.set.insert(self.pointer.clone());
     }
 
     /// Removes the current path, which must exist.
     pub(super) fn remove(&mut self) {
-        self.operations.push(json!({ "op": "remove", "path": self.pointer }));
+        self.operations.push(Operation::Remove { path: self.pointer.clone() });
         self.removed.insert(self.pointer.clone());
     }
 
     /// Removes a path of the patched model, from the value of the operation that sets an ancestor if there is one.
     pub(super) fn discard(&mut self, pointer: &str) {
-        for operation in self.operations.iter_mut().rev() {
-            let below = operation["path"].as_str().and_then(|path| pointer.strip_prefix(path));
-            if let Some(below) = below.filter(|below| below.starts_with('/'))
-                && let Some(value) = operation.get_mut("value")
-                && super::verify::apply(value, &json!({ "op": "remove", "path": below })).is_ok()
-            {
-                return;
-            }
+        if self.apply_inside(pointer, |path| Operation::Remove { path }) {
+            return;
         }
         // The removal makes those below it redundant.
         let prefix = format!("{pointer}/");
-        self.operations.retain(|operation| !operation["path"].as_str().is_some_and(|path| path.starts_with(&prefix)));
-        self.operations.push(json!({ "op": "remove", "path": pointer }));
+        self.operations.retain(|operation| !operation.path().starts_with(&prefix));
+        self.operations.push(Operation::Remove { path: pointer.to_owned() });
     }
 
     /// Sets a path whose parent the patched model has. If no operation sets an ancestor, `model` must have the path.
     pub(super) fn put(&mut self, pointer: &str, new: Json, model: &Json) {
-        for operation in self.operations.iter_mut().rev() {
-            let below = operation["path"].as_str().and_then(|path| pointer.strip_prefix(path));
-            if let Some(below) = below.filter(|below| below.starts_with('/'))
-                && let Some(value) = operation.get_mut("value")
-                && super::verify::apply(value, &json!({ "op": "add", "path": below, "value": new })).is_ok()
-            {
-                return;
-            }
+        if self.apply_inside(pointer, |path| Operation::Add { path, value: new.clone() }) {
+            return;
         }
         let is_inside =
             |path: &str| path.strip_prefix(pointer).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
-        self.operations.retain(|operation| !operation["path"].as_str().is_some_and(is_inside));
+        self.operations.retain(|operation| !is_inside(operation.path()));
         self.set.retain(|path| !is_inside(path));
         self.removed.retain(|path| !is_inside(path));
         if model.pointer(pointer) != Some(&new) {
-            self.operations.push(json!({ "op": "replace", "path": pointer, "value": new }));
+            self.operations.push(Operation::Replace { path: pointer.to_owned(), value: new });
             self.set.insert(pointer.to_owned());
         }
     }
 
+    /// Edits the value of the last operation that sets an ancestor of `pointer`. `edit` gets the rest of that pointer.
+    fn apply_inside(&mut self, pointer: &str, edit: impl Fn(String) -> Operation) -> bool {
+        let mut enclosing = self.operations.iter_mut().rev().filter_map(|operation| operation.enclosing(pointer));
+        enclosing.any(|(value, below)| super::verify::apply(value, edit(below.to_owned())).is_some())
+    }
+
     /// The operations, with `replace` for each `add` of a path that `model` has.
-    pub(super) fn replacing(mut self, model: &Json) -> Vec<Json> {
-        for operation in self.operations.iter_mut().filter(|operation| operation["op"] == "add") {
-            if operation["path"].as_str().is_some_and(|path| model.pointer(path).is_some()) {
-                operation["op"] = "replace".into();
-            }
-        }
-        self.operations
+    pub(super) fn replacing(self, model: &Json) -> Vec<Operation> {
+        let replacing = |operation| match operation {
+            Operation::Add { path, value } if model.pointer(&path).is_some() => Operation::Replace { path, value },
+            other => other,
+        };
+        self.operations.into_iter().map(replacing).collect()
     }
 
     pub(super) fn pointer(&self) -> &str {
@@ -159,7 +153,7 @@ impl Patch {
 
     /// Whether an operation is at `pointer`, above it or below it.
     pub(super) fn overlaps(&self, pointer: &str) -> bool {
-        self.operations.iter().filter_map(|operation| operation["path"].as_str()).any(|path| overlap(path, pointer))
+        self.operations.iter().any(|operation| overlap(operation.path(), pointer))
     }
 
     /// Whether every operation is in one of these top-level properties.
@@ -178,8 +172,8 @@ impl Patch {
     }
 }
 
-fn property_of(operation: &Json) -> Option<&str> {
-    operation["path"].as_str()?.split('/').nth(1)
+fn property_of(operation: &Operation) -> Option<&str> {
+    operation.path().split('/').nth(1)
 }
 
 /// Whether one pointer is the other or lies below it.
@@ -194,14 +188,14 @@ pub(super) fn child(pointer: &str, step: &str) -> String {
 
 impl fmt::Debug for Patch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let field = |operation: &Json, name: &str| operation[name].as_str().unwrap_or_default().to_owned();
-        let operations = self.operations.iter().map(|operation| (field(operation, "op"), field(operation, "path")));
-        f.debug_list().entries(operations).finish()
+        self.operations.fmt(f)
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
 
     #[test]
@@ -247,6 +241,6 @@ mod tests {
             { "op": "replace", "path": "/Tags/a~1b~0c", "value": "x" },
             { "op": "remove", "path": "/Other" },
         ]);
-        assert_eq!(Json::Array(patch.into_operations()), expected);
+        assert_eq!(json!(patch.into_operations()), expected);
     }
 }

@@ -53,6 +53,7 @@ pub mod document;
 mod edit;
 mod live;
 mod merge;
+pub(crate) mod operation;
 mod prepare;
 mod prune;
 mod resend;

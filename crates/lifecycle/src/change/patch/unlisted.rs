@@ -12,6 +12,7 @@ use value::Segment;
 use super::document::{Patch, child};
 use super::edit::walk::same_set;
 use super::merge::{Draft, Merge};
+use super::operation::Operation;
 use super::verify;
 use crate::compare::encodings::are_encodings;
 use crate::model::convert::{self, ConvertError};
@@ -68,10 +69,10 @@ fn blocking(patch: &Patch, found: &[Unlisted], model: &Json) -> Vec<Entries> {
 }
 
 /// Whether an operation removes one of two encodings of a string. The entry around it stays the same entry.
-fn drops_an_encoding(operation: &Json, model: &Json) -> bool {
-    let Some((parent, name)) = operation["path"].as_str().and_then(|path| path.rsplit_once('/')) else { return false };
+fn drops_an_encoding(operation: &Operation, model: &Json) -> bool {
+    let Some((parent, name)) = operation.path().rsplit_once('/') else { return false };
     let siblings = model.pointer(parent).and_then(Json::as_object);
-    operation["op"] == "remove" && siblings.is_some_and(|it| it.keys().any(|key| are_encodings(key, name)))
+    operation.value().is_none() && siblings.is_some_and(|it| it.keys().any(|key| are_encodings(key, name)))
 }
 
 /// Returns the model without the unlisted tags of lists. Maps keep theirs, because they are patched by key.

@@ -2,47 +2,43 @@
 //!
 //! If a patch does not apply to the model that it was built from, the provider has a bug.
 
-use json_patch::PatchOperation;
+use json_patch::{AddOperation, PatchOperation, RemoveOperation, ReplaceOperation};
 use serde::Deserialize as _;
 use serde_json::Value as Json;
 
+use super::operation::Operation;
+
 /// An operation that does not apply to the model. It contains no property values.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{op} {path}: {why}")]
-pub struct PatchError {
-    /// The zero-based index of the operation.
-    pub(crate) index: usize,
-    /// The name of the operation.
-    pub(crate) op: String,
-    /// The pointer of the operation.
-    pub(crate) path: String,
-    /// The reason.
-    pub(crate) why: &'static str,
+#[error("{operation}: invalid path")]
+pub(crate) struct PatchError {
+    operation: String,
 }
 
 /// Returns the patched model.
-///
-/// # Errors
-///
-/// An operation fails, or is not `add`, `replace` or `remove`.
-pub fn applied(model: &Json, patch: &[Json]) -> Result<Json, PatchError> {
+pub(crate) fn applied(model: &Json, patch: &[Operation]) -> Result<Json, PatchError> {
     let mut document = model.clone();
-    for (index, operation) in patch.iter().enumerate() {
-        apply(&mut document, operation).map_err(|why| {
-            let field = |name: &str| operation[name].as_str().unwrap_or("?").to_owned();
-            PatchError { index, op: field("op"), path: field("path"), why }
-        })?;
+    for operation in patch {
+        apply(&mut document, operation.clone()).ok_or_else(|| PatchError { operation: format!("{operation:?}") })?;
     }
     Ok(document)
 }
 
+/// The same for a patch in the form in which it is sent. Returns `None` if it is malformed or does not apply.
+pub fn patched(model: &Json, document: &Json) -> Option<Json> {
+    applied(model, &Vec::deserialize(document).ok()?).ok()
+}
+
 /// Applies one operation in place, which changes nothing if it fails. The library's messages may quote values, and are discarded.
-pub(super) fn apply(document: &mut Json, operation: &Json) -> Result<(), &'static str> {
-    let operation = PatchOperation::deserialize(operation).map_err(|_| "malformed operation")?;
-    if !matches!(operation, PatchOperation::Add(_) | PatchOperation::Replace(_) | PatchOperation::Remove(_)) {
-        return Err("unsupported operation");
-    }
-    json_patch::patch_unsafe(document, &[operation]).map_err(|_| "invalid path")
+pub(super) fn apply(document: &mut Json, operation: Operation) -> Option<()> {
+    let operation = match operation {
+        Operation::Add { path, value } => PatchOperation::Add(AddOperation { path: path.try_into().ok()?, value }),
+        Operation::Replace { path, value } => {
+            PatchOperation::Replace(ReplaceOperation { path: path.try_into().ok()?, value })
+        }
+        Operation::Remove { path } => PatchOperation::Remove(RemoveOperation { path: path.try_into().ok()? }),
+    };
+    json_patch::patch_unsafe(document, &[operation]).ok()
 }
 
 #[cfg(test)]
@@ -56,8 +52,8 @@ mod tests {
         let model = json!({ "A": { "B": 1 }, "L": ["x"] });
         let check = |operation: Json, expected: &str| {
             let fits = json!({ "op": "add", "path": "/New", "value": 1 });
-            let error = applied(&model, &[fits, operation]).expect_err("an inapplicable operation");
-            assert_eq!((error.index, error.to_string().as_str()), (1, expected));
+            let patch = Vec::deserialize(json!([fits, operation])).expect("a well-formed patch");
+            assert_eq!(applied(&model, &patch).expect_err("an inapplicable operation").to_string(), expected);
         };
         check(json!({ "op": "replace", "path": "/C", "value": 1 }), "replace /C: invalid path");
         check(json!({ "op": "remove", "path": "/A/C" }), "remove /A/C: invalid path");
@@ -68,13 +64,13 @@ mod tests {
         check(json!({ "op": "add", "path": "/A/B/C", "value": 1 }), "add /A/B/C: invalid path");
         check(json!({ "op": "add", "path": "/L/2", "value": 1 }), "add /L/2: invalid path");
         check(json!({ "op": "add", "path": "/L/01", "value": 1 }), "add /L/01: invalid path");
-        check(json!({ "op": "add", "path": "/A" }), "add /A: malformed operation");
-        check(json!({ "op": "add", "path": "A", "value": 1 }), "add A: malformed operation");
-        check(json!({ "op": "add", "path": "/A/~2", "value": 1 }), "add /A/~2: malformed operation");
-        check(json!({ "op": "move", "path": "/A", "from": "/L" }), "move /A: unsupported operation");
-        check(json!({ "path": "/A" }), "? /A: malformed operation");
-        check(json!({ "op": "add" }), "add ?: malformed operation");
-        check(json!([]), "? ?: malformed operation");
+        check(json!({ "op": "add", "path": "A", "value": 1 }), "add A: invalid path");
+        check(json!({ "op": "add", "path": "/A/~2", "value": 1 }), "add /A/~2: invalid path");
+        for malformed in
+            [json!({ "op": "add", "path": "/A" }), json!({ "op": "move", "path": "/A", "from": "/L" }), json!([])]
+        {
+            assert_eq!(patched(&model, &json!([malformed])), None, "{malformed}");
+        }
     }
 
     #[test]
@@ -93,11 +89,11 @@ mod tests {
                 continue;
             }
             seen += 1;
-            let found = applied(&vector["doc"], &patch).map_err(|error| error.index as u64);
-            let expected = vector
-                .get("refused")
-                .map_or_else(|| Ok(vector["expected"].clone()), |index| Err(index.as_u64().unwrap_or_default()));
-            assert_eq!(found, expected, "{}", vector["about"]);
+            let after = |count: usize| patched(&vector["doc"], &patch[..count].into());
+            match vector["refused"].as_u64().map(|index| index as usize) {
+                Some(index) => assert!(after(index).is_some() && after(index + 1).is_none(), "{}", vector["about"]),
+                None => assert_eq!(after(patch.len()).as_ref(), Some(&vector["expected"]), "{}", vector["about"]),
+            }
         }
         assert!(seen > 25, "{seen}");
     }

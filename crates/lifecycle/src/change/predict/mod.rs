@@ -13,7 +13,7 @@ use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
 use crate::state::secrets::secret_if;
-use crate::state::{checkpoint, credentials, echoes};
+use crate::state::{credentials, echoes};
 
 /// The outputs that creating a resource with these inputs would have.
 pub fn create(resource_type: impl Into<ResourceType>, inputs: &Map) -> Map {
@@ -24,10 +24,9 @@ pub fn create(resource_type: impl Into<ResourceType>, inputs: &Map) -> Map {
     outputs
 }
 
-/// The outputs that updating to `news` would have; `olds` are the recorded outputs.
-pub fn update(resource_type: impl Into<ResourceType>, olds: &Map, news: &Map) -> Map {
+/// The outputs that updating to `news` would have; `olds` are the stored outputs, and `inputs` the applied inputs.
+pub fn update(resource_type: impl Into<ResourceType>, olds: &Map, inputs: Option<&Map>, news: &Map) -> Map {
     let resource_type = resource_type.into();
-    let inputs = checkpoint::inputs(olds);
     let stable = stable::Stable::of(resource_type.resource, inputs, news);
     let previous = Previous { stable: &stable, outputs: olds, inputs, path: String::new() };
     let mut outputs = members(news, Object::of(resource_type), Some(previous));

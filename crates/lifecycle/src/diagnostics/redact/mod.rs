@@ -17,7 +17,6 @@ use cfn::json::depth;
 use serde_json::Value as Json;
 use value::{Map, Value};
 
-use crate::state_keys;
 use matcher::{MIN_SECRET_LENGTH, SecretMatcher};
 
 mod encodings;
@@ -49,16 +48,11 @@ impl Secrets {
     /// The empty set.
     pub const NONE: Self = Self { matcher: None, scalars: BTreeSet::new() };
 
-    /// Collects the scalars inside secret values. Wrappers that the provider adds to its state keys do not count.
+    /// Collects the scalars inside secret values.
     #[must_use]
     pub fn of<'a>(maps: impl IntoIterator<Item = &'a Map>) -> Self {
         let mut found = BTreeSet::new();
-        for map in maps {
-            for (name, value) in map {
-                let value = if state_keys::is_envelope(name) { value.unsecret() } else { value };
-                collect(value, false, &mut found);
-            }
-        }
+        maps.into_iter().flat_map(Map::values).for_each(|value| collect(value, false, &mut found));
         if found.is_empty() {
             return Self::NONE;
         }
@@ -265,13 +259,6 @@ mod tests {
     fn secret_document_may_start_with_whitespace() {
         let inputs = map(&[("a", secret("\n  {\"password\": \"inner-canary\"}"))]);
         assert_eq!(Secrets::of([&inputs]).hide("bad inner-canary".to_owned()), "bad [secret]");
-    }
-
-    #[test]
-    fn checkpoint_wrapper_does_not_make_values_secret() {
-        let inner = Value::Object(map(&[("name", Value::from("visible")), ("key", secret("canary"))]));
-        let state = map(&[(crate::state_keys::INPUTS, Value::secret(inner))]);
-        assert_eq!(Secrets::of([&state]).hide("visible canary".to_owned()), "visible [secret]");
     }
 
     #[test]

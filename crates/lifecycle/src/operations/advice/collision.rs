@@ -14,7 +14,7 @@ use crate::cloud::receipt::Existence;
 use crate::diagnostics::commands::{self, Argument, ProviderFlags, Pulumi};
 use crate::diagnostics::manual::{Advice, Topic};
 use crate::diagnostics::redact::Secrets;
-use crate::step::Namesake;
+use crate::records::Namesake;
 
 /// What the provider knows about a failed create besides its error.
 #[derive(Default)]

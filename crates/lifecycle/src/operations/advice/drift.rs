@@ -7,13 +7,19 @@ use value::{Map, Segment, Urn, Value};
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::redact::Secrets;
 use crate::model::detector::is_credential;
+use crate::state::entry::StateEntry;
 use crate::state::omitted::Change;
 use crate::state::reads::value_at;
 use crate::state::stored::unaccepted::Unaccepted;
 use crate::state::unlisted::HIDDEN;
 
-/// The warning of a deployment that has seen such changes. `known` has the program and the stored outputs, for their secrets.
-pub(in crate::operations) fn unaccepted(changes: &Unaccepted, urn: &Urn, known: [&Map; 2]) -> Option<String> {
+/// The warning of a deployment that has seen such changes. The program and the entry show what is secret.
+pub(in crate::operations) fn unaccepted(
+    changes: &Unaccepted,
+    urn: &Urn,
+    program: &Map,
+    entry: &StateEntry,
+) -> Option<String> {
     (!changes.is_empty()).then(|| {
         format!(
             "AWS has changed values or items that the program lacks: {}.\n  \
@@ -21,7 +27,7 @@ pub(in crate::operations) fn unaccepted(changes: &Unaccepted, urn: &Urn, known: 
              next step: undo them in AWS, set them in the program, or accept them with `{}`.{}",
             Vec::from_iter(changes.paths()).join(", "),
             Pulumi::for_step(urn).refresh_one(urn),
-            former_values(&changes.values, known)
+            former_values(&changes.values, program, entry)
         )
     })
 }
@@ -40,8 +46,8 @@ impl Line {
     }
 }
 
-fn former_values(changes: &[Change], known: [&Map; 2]) -> String {
-    let secrets = Secrets::of(known);
+fn former_values(changes: &[Change], program: &Map, entry: &StateEntry) -> String {
+    let (known, secrets) = ([program, &entry.outputs], Secrets::of(entry.maps().chain([program])));
     let (mut inputs, mut unset) = (Line::default(), Vec::new());
     for change in changes {
         let path = change.path();

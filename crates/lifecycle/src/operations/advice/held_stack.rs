@@ -8,7 +8,7 @@ use crate::cloud::CloudError;
 use crate::cloud::classify::ErrorClass;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
-use crate::model::requests::Failure;
+use crate::requests::Failure;
 
 /// The write that an earlier run left unfinished.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

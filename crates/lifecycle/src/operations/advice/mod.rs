@@ -23,7 +23,8 @@ use crate::diagnostics::manual::{Advice, Topic};
 use crate::model::existence;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, lookup};
-use crate::model::requests::{Code, Failure};
+use crate::model::requests::Code;
+use crate::requests::Failure;
 
 mod access_denied;
 pub(super) mod beyond_update;

@@ -13,7 +13,7 @@ use crate::cloud::classify::ErrorClass;
 use crate::cloud::{CloudError, UpdateFailure};
 use crate::diagnostics::manual::Topic;
 use crate::model::marks::{Cursor, Mark};
-use crate::model::requests::Failure;
+use crate::requests::Failure;
 
 /// The maximum length of `PatchDocument` in the API model.
 const MAX_PATCH_CHARS: usize = 262_144;

@@ -6,7 +6,7 @@ use super::*;
 use crate::cloud::error::Report;
 use crate::cloud::event::Hook;
 use crate::diagnostics::redact::Secrets;
-use crate::step::Namesake;
+use crate::records::Namesake;
 
 /// Beside AWS's text and the identifiers, and including the pointer to the manual.
 const MAX_LENGTH: usize = 475;

@@ -6,9 +6,10 @@
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
-use super::advice::patch_size;
+use crate::change::patch::operation::Operation as PatchOperation;
 use crate::change::patch::verify::{self, PatchError};
 use crate::cloud::{CloudControl, CloudError, CloudErrorKind, Model, Operation, UpdateFailure};
+use crate::operations::advice::patch_size;
 
 /// The outcome of sending an update.
 #[derive(Debug)]
@@ -43,15 +44,15 @@ pub(super) struct Calls<'a> {
 
 /// A patch that is ready to be sent.
 pub(super) struct Prepared {
-    pub(super) operations: Vec<Json>,
+    pub(super) operations: Vec<PatchOperation>,
     /// It is shown before the write, so that it survives an interrupted run.
     pub(super) warning: Option<String>,
     /// Whether it is sent even if it has no operation.
     pub(super) must_be_sent: bool,
 }
 
-impl From<Vec<Json>> for Prepared {
-    fn from(operations: Vec<Json>) -> Self {
+impl From<Vec<PatchOperation>> for Prepared {
+    fn from(operations: Vec<PatchOperation>) -> Self {
         Self { operations, warning: None, must_be_sent: false }
     }
 }
@@ -88,7 +89,7 @@ pub(super) async fn converge<E>(
             cloud.warn(calls.update.urn, shown.insert(warning)).await;
         }
 
-        let document = Json::Array(operations);
+        let document = serde_json::json!(operations);
         let text = log(calls, &document);
         let report = async {
             if let Some(text) = &text {
@@ -191,10 +192,14 @@ mod tests {
         Err(UpdateFailure { model: now, unsettled: false, open_request: None, error: error(code, message) })
     }
 
+    fn prepared(operations: Vec<Json>) -> Result<Prepared, Infallible> {
+        Ok(serde_json::from_value::<Vec<PatchOperation>>(operations.into()).unwrap().into())
+    }
+
     async fn run(cloud: &Script, model: Model, patch: impl Fn(&Model) -> Vec<Json>) -> UpdateOutcome {
         let call = || Operation { urn: "u", type_name: "T", deadline: Duration::from_secs(60), secrets: None };
         let calls = Calls { read: call(), update: call(), identifier: "i", started: Instant::now() };
-        converge(cloud, &calls, model, |model| Ok::<_, Infallible>(patch(model).into())).await.unwrap()
+        converge(cloud, &calls, model, |model| prepared(patch(model))).await.unwrap()
     }
 
     /// Removes `/A` unconditionally, which a real patch never does.
@@ -231,8 +236,7 @@ mod tests {
     async fn reported_patch_operations_redact_secrets() {
         let inputs = [("p".to_owned(), value::Value::secret(value::Value::from("hunter22")))].into_iter().collect();
         let secrets = crate::diagnostics::redact::Secrets::of([&inputs]);
-        let patch =
-            |_: &Model| Ok::<_, Infallible>(vec![json!({"op": "add", "path": "/A", "value": "x hunter22"})].into());
+        let patch = |_: &Model| prepared(vec![json!({"op": "add", "path": "/A", "value": "x hunter22"})]);
         for (secrets, logged) in [
             (Some(&secrets), &[r#"u updating i: [{"op":"add","path":"/A","value":"x [secret]"}]"#][..]),
             // The secrets are unknown.

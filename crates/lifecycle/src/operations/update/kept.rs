@@ -1,14 +1,13 @@
 //! What an update does about the removed inputs whose value AWS keeps. [`crate::change::kept`] has the rules.
 
-use value::{Map, PropertyPath};
+use value::PropertyPath;
 
-use super::sides::Sides;
-use super::{Lifecycle, advice};
 use crate::change::kept::{Edit, Effect, KEPT_VALUE_RULE, Kept};
 use crate::change::plan::Plan;
-use crate::model::requests::{Code, Failure, UpdateRequest};
-use crate::state::checkpoint;
-use crate::state::stored::Creation;
+use crate::operations::sides::Sides;
+use crate::operations::{Lifecycle, advice};
+use crate::requests::{Failure, UpdateRequest};
+use crate::state::entry::{Creation, StateEntry};
 
 #[derive(Default)]
 pub(super) struct Removed<'a> {
@@ -58,7 +57,7 @@ impl<'a> Removed<'a> {
             Effect::Lasts { .. } | Effect::Stays { .. } => true,
         });
         if let Some(message) = advice::kept::stop(&kept, &request.urn) {
-            return Err(Failure::Refused { code: Code::FailedPrecondition, message });
+            return Err(Failure::refused(message));
         }
 
         // The engine keeps its old inputs until an update succeeds.
@@ -79,11 +78,10 @@ impl<'a> Removed<'a> {
     }
 
     /// Stores the outputs of a successful update with an error, if a removed value lasts until someone runs a command.
-    pub(super) fn fail_once(&self, id: &str, outputs: Map) -> Result<Map, Failure> {
-        let Some(edit) = self.edit else { return Ok(outputs) };
-        let remaining = self.kept.iter().filter(|kept| !kept.is_readable || edit.remains(&outputs, &kept.path));
-        let Some(message) = advice::kept::lasting(remaining, edit, id) else { return Ok(outputs) };
-        let inputs = checkpoint::inputs(&outputs).cloned().unwrap_or_default();
-        Err(Failure::InitFailed { id: id.to_owned(), properties: outputs, inputs, message })
+    pub(super) fn fail_once(&self, id: &str, entry: StateEntry) -> Result<StateEntry, Failure> {
+        let Some(edit) = self.edit else { return Ok(entry) };
+        let remaining = self.kept.iter().filter(|kept| !kept.is_readable || edit.remains(&entry.outputs, &kept.path));
+        let Some(message) = advice::kept::lasting(remaining, edit, id) else { return Ok(entry) };
+        Err(Failure::partial(id.to_owned(), entry, message))
     }
 }

@@ -5,10 +5,10 @@
 
 use metadata::view::Resource;
 
-use super::advice::refusal;
 use super::converge::{Calls, Prepared, UpdateOutcome, converge};
 use crate::change::patch::document::Patch;
 use crate::cloud::{CloudControl, Model, UpdateFailure};
+use crate::operations::advice::refusal;
 
 /// [`converge`] with a second attempt. `patch` also gets AWS's message from the first one, and returns the warning
 /// to show before the write.

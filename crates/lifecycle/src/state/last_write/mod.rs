@@ -1,7 +1,7 @@
 //! AWS's form of the inputs, as returned by the read after the last successful write.
 //!
 //! Services rewrite values, add entries and reorder lists. None of that is drift, so the state stores both forms of each
-//! affected property under [`crate::state_keys::LAST_WRITE`], and a refresh reports only what has changed since.
+//! affected property, and a refresh reports only what has changed since.
 //!
 //! For example, a target group is written with one attribute and reads back with thirteen. While it has those thirteen, a
 //! refresh keeps the one. If another of them changes, the inputs become the program's attribute and the changed one.
@@ -84,8 +84,8 @@ impl FormTable {
         table
     }
 
-    fn parse(stored: Option<&Value>) -> Self {
-        let part = |name| stored?.get(name)?.as_object().cloned();
+    fn take(stored: &mut Value) -> Self {
+        let mut part = |name| Some(std::mem::take(stored.as_object_mut()?.get_mut(name)?.as_object_mut()?));
         Self { inputs: part(INPUTS).unwrap_or_default(), outputs: part(OUTPUTS).unwrap_or_default() }
     }
 
@@ -144,8 +144,13 @@ impl LastWrite {
     }
 
     /// Reads a stored record. A malformed one counts as empty, which hides nothing.
-    pub(crate) fn parse(stored: &Value) -> Self {
-        Self { confirmed: FormTable::parse(Some(stored)), tentative: FormTable::parse(stored.get(TENTATIVE)) }
+    pub(crate) fn parse(mut stored: Value) -> Self {
+        let tentative = stored.as_object_mut().and_then(|it| it.get_mut(TENTATIVE)).map(FormTable::take);
+        Self { confirmed: FormTable::take(&mut stored), tentative: tentative.unwrap_or_default() }
+    }
+
+    pub(super) fn maps(&self) -> [&Map; 4] {
+        [&self.confirmed.inputs, &self.confirmed.outputs, &self.tentative.inputs, &self.tentative.outputs]
     }
 
     pub(crate) fn serialize(self) -> Value {

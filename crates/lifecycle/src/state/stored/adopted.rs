@@ -2,7 +2,7 @@
 
 use value::{Map, Value};
 
-use super::{Origin, StoredState};
+use super::{Source, StoredState};
 use crate::compare::pairing::{By, Pairs};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
@@ -15,7 +15,7 @@ impl StoredState {
     /// `inputs` are those of the converted program, which has AWS's values, so any remaining difference is AWS's form.
     pub fn adopted(resource_type: ResourceType, inputs: Map, live: Map) -> Self {
         let state = Self::created(resource_type, &inputs, live);
-        Self { origin: Origin::ClaimedImport, unwritten: Origins::Foreign, ..state }
+        Self { source: Source::ClaimedImport, origins: Origins::Foreign, ..state }
     }
 
     /// What a refresh would store if nothing were known about AWS's form of `declared`.

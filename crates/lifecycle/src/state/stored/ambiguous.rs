@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Value};
 
-use super::{Origin, StoredState};
+use super::{Source, StoredState};
 use crate::compare::input_context::InputPath;
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::transforms::{Constants, Transforms};
@@ -48,7 +48,7 @@ struct Versions<'a> {
 }
 
 struct Search<'a> {
-    origin: Origin,
+    source: Source,
     is_written: bool,
     /// The state lacks `__written`, although this provider would have stored it.
     is_from_earlier_provider: bool,
@@ -72,7 +72,7 @@ impl StoredState {
 
         let is_from_earlier_provider = !self.is_written && immutable::any_can_drift(self.resource_type.resource);
         let mut search = Search {
-            origin: self.origin,
+            source: self.source,
             is_written: self.is_written,
             is_from_earlier_provider,
             name: "",
@@ -127,7 +127,7 @@ impl Search<'_> {
             }
             // Imported elements have defaults that the program omits, so the lists as a whole would never match.
             (Some(Value::Array(inputs)), Value::Array(news), Shape::Items(element))
-                if self.origin == Origin::Import =>
+                if self.source == Source::Import =>
             {
                 let partners = Pairs::of(news, inputs, (element, at), By::Alignment).into_second_indexes();
                 for (index, partner) in partners.into_iter().enumerate() {
@@ -174,13 +174,13 @@ impl Search<'_> {
     fn tolerance(&self, versions: Versions<'_>) -> Tolerance {
         let is_unedited = versions.engine.is_some_and(|old| equal_ignoring_secrets(old, versions.new));
         // Until an import's first update, its checkpoint is a read, which a refresh also copies to the engine's inputs.
-        let is_imported = self.origin != Origin::Program;
+        let is_imported = self.source != Source::Program;
 
         let mut tolerance = Tolerance::default();
         if !self.is_written || is_imported || is_unedited {
             tolerance.immutable = Leniency::Guesses;
         }
-        if self.is_from_earlier_provider || self.origin == Origin::Import || (is_imported && is_unedited) {
+        if self.is_from_earlier_provider || self.source == Source::Import || (is_imported && is_unedited) {
             tolerance.updatable = Leniency::Patterns;
         }
         tolerance

@@ -4,10 +4,12 @@ use std::borrow::Cow;
 
 use value::{Map, Value};
 
-use super::{Origin, StoredState};
+use super::{Earlier, Source, StateEntry, StoredState};
 use crate::model::place::present;
+use crate::model::resource_type::ResourceType;
 use crate::model::tags;
 use crate::model::updates::{self, NOT_RESENT};
+use crate::state::adoption::Gap;
 use crate::state::{formats, immutable, masks};
 
 /// The program's values that were added to the stored inputs.
@@ -16,6 +18,23 @@ pub(crate) struct TakenOver {
     /// The names of those that no read can confirm.
     pub(crate) write_only: Vec<String>,
     pub(crate) has_any: bool,
+}
+
+impl StateEntry {
+    /// The entry of an import once a program has repeated its inputs, so that a later omission is a removal.
+    #[must_use]
+    pub fn claimed(self, resource_type: ResourceType, program: &Map) -> Self {
+        let mut state = StoredState::of(resource_type, self.clone(), None).without_rejected_entries(program);
+        // The engine also stores the inputs of a program that omits values, if the update that was to record that has failed.
+        if state.clone().claimed_by(program).1.is_some_and(|adoption| adoption.gap != Gap::None) {
+            return self;
+        }
+        // The first run kept these values without an update, and this one must not take them for edits.
+        state.take_ambiguous(program, Earlier { checkpoint: self.inputs.as_ref(), engine: None });
+
+        let inputs = state.inputs().cloned().unwrap_or_default();
+        state.claimed_by(&inputs).0.into_entry()
+    }
 }
 
 impl StoredState {
@@ -29,7 +48,7 @@ impl StoredState {
         tags::service::remove_unless_set(resource, inputs, news);
         let mut values = formats::respelled(resource, news, inputs);
         let mut write_only = Vec::new();
-        if self.origin == Origin::Import {
+        if self.source == Source::Import {
             for (row, target) in updates::targets(&NOT_RESENT, resource).filter(|(row, _)| row.assumed || row.one_time)
             {
                 if let Some(new) = present(news.get(&target.path))
@@ -52,7 +71,7 @@ impl StoredState {
     fn follow_aws(&mut self, news: &Map) -> bool {
         let object = self.object();
         let Some(inputs) = &self.inputs else { return false };
-        if self.origin == Origin::Import
+        if self.source == Source::Import
             && let Cow::Owned(outputs) = masks::filled_if_immutable(news, &self.outputs, object)
         {
             self.outputs = outputs;

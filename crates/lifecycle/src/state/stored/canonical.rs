@@ -1,36 +1,32 @@
-//! The input checkpoint: the inputs that count as applied, stored as a secret in the outputs.
-//!
-//! The format is the Go provider's, so each provider can read the other's state. [`collapse_secrets`], [`canonical`] and
-//! [`canonical_inputs`] normalize state written by older versions.
+//! Normalizes the state that older versions and the Go provider have written.
 
 use std::borrow::Cow;
 
 use metadata::view::Type;
 use value::{Map, Value};
 
+use super::StoredState;
 use crate::compare::hints;
 use crate::model::place::{Object, Place, Shape};
 use crate::state::secrets::secret_if;
-use crate::state_keys::{IMPORTED, INPUTS};
 
-/// Returns the checkpointed inputs under any number of secret wrappers. A non-object counts as absent.
-pub fn inputs(state: &Map) -> Option<&Map> {
-    state.get(INPUTS)?.unsecret().as_object()
-}
-
-/// Returns the checkpoint of stored outputs, or the properties themselves if they have none.
-pub fn inputs_or_all(properties: &Map) -> &Map {
-    inputs(properties).unwrap_or(properties)
-}
-
-/// Whether the state is marked as an import whose write-only values are unknown. A successful update removes the mark.
-pub fn is_imported(state: &Map) -> bool {
-    state.get(IMPORTED).is_some_and(|flag| flag.unsecret().as_bool() == Some(true))
-}
-
-/// Writes the checkpoint.
-pub fn put(state: &mut Map, inputs: Map) {
-    state.insert(INPUTS.to_owned(), Value::secret(Value::Object(inputs)));
+impl StoredState {
+    /// Normalizes the outputs at any depth, and the checkpoint as in [`inputs`].
+    ///
+    /// A property whose name differs only in case from a declared one is renamed, because naming rules have changed over
+    /// time. Null elements and empty tags, which the Go provider's refresh left behind, are removed.
+    pub(super) fn normalize(&mut self) {
+        let object = self.object();
+        let sections = [(Section::Outputs, Some(&mut self.outputs)), (Section::Inputs, self.inputs.as_mut())];
+        let is_canonical = |(section, members): &(Section, Option<&mut Map>)| {
+            members.as_ref().is_none_or(|members| section.is_canonical(members, object, Coverage::All))
+        };
+        if !sections.iter().all(is_canonical) {
+            for (section, members) in sections.into_iter().filter_map(|(section, it)| Some((section, it?))) {
+                *members = section.normalize_object(members, object, Coverage::All);
+            }
+        }
+    }
 }
 
 /// Collapses nested secret wrappers at any depth.
@@ -51,21 +47,16 @@ pub fn collapse_secrets_in(members: &mut Map) {
     members.values_mut().for_each(collapse_secrets);
 }
 
-/// Normalizes stored outputs at any depth, and their checkpoint with [`canonical_inputs`].
-///
-/// A property whose name differs only in case from a declared one is renamed, because naming rules have changed over
-/// time. Null elements and empty tags, which the Go provider's refresh left behind, are removed.
-pub fn canonical<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
-    Section::Outputs.normalize(members, object)
-}
-
-/// Like [`canonical`], and also removes undeclared properties and nulls and converts scalars to their declared types.
+/// Normalizes names, removes undeclared properties and nulls, and converts scalars to their declared types.
 /// Undeclared properties stay in a union's arm, and nulls in free-form JSON.
-pub fn canonical_inputs<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
-    Section::Inputs.normalize(members, object)
+pub fn inputs<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
+    match Section::Inputs.is_canonical(members, object, Coverage::All) {
+        true => Cow::Borrowed(members),
+        false => Cow::Owned(Section::Inputs.normalize_object(members, object, Coverage::All)),
+    }
 }
 
-/// [`canonical_inputs`] for one value.
+/// [`inputs`] for one value.
 pub(super) fn canonical_input(value: &Value, place: Place) -> Value {
     Section::Inputs.normalize_value(value, place)
 }
@@ -78,20 +69,9 @@ enum Section {
 }
 
 impl Section {
-    fn normalize<'m>(self, members: &'m Map, object: Object) -> Cow<'m, Map> {
-        match self.is_canonical(members, object, Coverage::All) {
-            true => Cow::Borrowed(members),
-            false => Cow::Owned(self.normalize_object(members, object, Coverage::All)),
-        }
-    }
-
     fn is_canonical(self, members: &Map, object: Object, coverage: Coverage) -> bool {
         members.iter().all(|(name, value)| match object.member(name) {
             (Some(_), place) => self.keeps(value) && self.is_canonical_value(value, place),
-            (None, _) if self == Self::Outputs && name == INPUTS => match value.unsecret().as_object() {
-                Some(inputs) => Self::Inputs.is_canonical(inputs, object, coverage),
-                None => true,
-            },
             (None, _) => {
                 let needs_no_rename = declared_name(name, object).is_none_or(|name| members.contains_key(name));
                 needs_no_rename && self.keeps_undeclared(coverage)
@@ -120,13 +100,6 @@ impl Section {
         for (name, value) in members.iter().filter(|(_, value)| self.keeps(value)) {
             let (name, value) = match object.member(name) {
                 (Some(_), place) => (name.as_str(), self.normalize_value(value, place)),
-                (None, _) if self == Self::Outputs && name == INPUTS => (
-                    INPUTS,
-                    under_secret(value, |value| match value {
-                        Value::Object(inputs) => Value::Object(Self::Inputs.normalize_object(inputs, object, coverage)),
-                        other => other.clone(),
-                    }),
-                ),
                 (None, place) => match declared_name(name, object)
                     .filter(|declared_name| !members.contains_key(*declared_name))
                 {
@@ -210,23 +183,6 @@ pub(super) fn declared_name(name: &str, object: Object) -> Option<&'static str> 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn every_checkpoint_format_is_read() {
-        let plain = Value::object([("n", "a".into())]);
-        check(plain.clone(), true);
-        check(Value::secret(plain.clone()), true);
-        check(Value::Secret(Box::new(Value::secret(plain))), true);
-        check(Value::Null, false);
-        check(Value::secret(Value::Null), false);
-        check("text".into(), false);
-
-        #[track_caller]
-        fn check(form: Value, found: bool) {
-            let state = Map::from([(INPUTS.to_owned(), form)]);
-            assert_eq!(inputs(&state).is_some(), found);
-        }
-    }
 
     #[test]
     fn nested_secret_wrappers_are_collapsed() {

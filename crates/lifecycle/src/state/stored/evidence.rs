@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use value::{Map, PropertyPath};
 
-use super::{Creation, Origin, StoredState};
+use super::{Creation, Source, StoredState};
 use crate::model::tags;
 use crate::state::confirmable::{add_missing, confirmable};
 use crate::state::last_write::LastWrite;
@@ -80,7 +80,7 @@ impl StoredState {
             stored: Some(&self.outputs),
             form: Some(&form),
             tentative: Some(&tentative),
-            origins: &self.unwritten,
+            origins: &self.origins,
         };
         unlisted::find(self.resource_type, &versions, &masks::filled(olds, live, self.object()), || self.drifted(live))
     }
@@ -127,7 +127,7 @@ impl StoredState {
 
     /// Whether someone is known to have set a value in this top-level property.
     pub(crate) fn has_foreign_value(&self, name: &str) -> bool {
-        matches!(self.unwritten.part(name), Origins::Parts(_))
+        matches!(self.origins.part(name), Origins::Parts(_))
     }
 
     /// AWS's form of the inputs. `live` matters only while the create is not complete.
@@ -136,7 +136,7 @@ impl StoredState {
         let recorded = self.last_write.clone();
         if self.creation() == Creation::Complete {
             let implied = || LastWrite::implied(self.resource_type, inputs, &self.outputs);
-            return recorded.or_else(|| (self.origin != Origin::Engine).then(implied)).unwrap_or_default();
+            return recorded.or_else(|| (self.source != Source::Engine).then(implied)).unwrap_or_default();
         }
         let mut live = live.clone();
         secrets::mark(inputs, &mut live, self.object());

@@ -2,7 +2,7 @@
 
 use value::Map;
 
-use super::{Creation, Origin, StoredState, Write};
+use super::{Creation, Source, StoredState, Write};
 use crate::model::writes;
 use crate::state::immutable;
 use crate::state::last_write::{LastWrite, Removal, Survivors};
@@ -38,8 +38,8 @@ impl StoredState {
     pub(crate) fn is_from_go_provider(&self) -> bool {
         let has_form = || self.last_write.as_ref().is_some_and(|record| record.has_extended_form(self.resource_type));
         !self.is_written
-            && matches!(self.origin, Origin::Program | Origin::Engine)
-            && self.unwritten == Origins::Foreign
+            && matches!(self.source, Source::Program | Source::Engine)
+            && self.origins == Origins::Foreign
             && self.created_at.is_none()
             // A user pool never stores `is_written`.
             && (immutable::any_can_drift(self.resource_type.resource) || !has_form())

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use value::{Map, Value};
 
 use super::StoredState;
-use crate::state::unmarked::{self, Known};
+use crate::state::inferred_secrets::{self, Known};
 use crate::state::{credentials, masks, secrets};
 
 impl StoredState {
@@ -54,7 +54,8 @@ impl StoredState {
     /// The inputs in which the last program had a secret.
     pub(super) fn guarded_inputs(&self) -> BTreeSet<String> {
         let Some(inputs) = &self.inputs else { return BTreeSet::new() };
-        let names = inputs.keys().filter(|name| unmarked::has_secret(self.resource_type.resource, inputs, name));
+        let names =
+            inputs.keys().filter(|name| inferred_secrets::has_secret(self.resource_type.resource, inputs, name));
         names.chain(&self.guarded).cloned().collect()
     }
 }

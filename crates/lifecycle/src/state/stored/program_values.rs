@@ -14,10 +14,10 @@ use crate::model::place::{Place, Shape, present};
 use crate::state::write_only::has_write_only_secret;
 
 impl StoredState {
-    /// The originals to keep when a refresh replaces the inputs.
-    pub(super) fn originals_after(&self, refreshed: &Map) -> Map {
+    /// The program's values to keep when a refresh replaces the inputs.
+    pub(super) fn program_values_after(&self, refreshed: &Map) -> Map {
         let inputs =
-            self.inputs.iter().flatten().map(|(name, input)| (name, self.originals.get(name).unwrap_or(input)));
+            self.inputs.iter().flatten().map(|(name, input)| (name, self.program_values.get(name).unwrap_or(input)));
         let changed = inputs.filter(|(name, original)| !self.changed_paths(name, original, refreshed).is_empty());
         changed.map(|(name, original)| (name.clone(), original.clone())).collect()
     }
@@ -25,7 +25,7 @@ impl StoredState {
     /// The paths at which both the new inputs and the patched model still have such a change.
     pub(crate) fn changed_beside_secret(&self, news: &Map, patched: &Map) -> Vec<PropertyPath> {
         let mut paths = Vec::new();
-        for (name, original) in &self.originals {
+        for (name, original) in &self.program_values {
             let sent = self.changed_paths(name, original, patched);
             paths.extend(self.changed_paths(name, original, news).into_iter().filter(|path| sent.contains(path)));
         }
@@ -33,14 +33,14 @@ impl StoredState {
     }
 
     /// Whether the program has taken such an input over again, which only an update can record.
-    pub(crate) fn has_unignored_original(&self, ignore_changes: &IgnoreChanges) -> bool {
-        self.originals.keys().any(|name| !ignore_changes.overlaps_property(name))
+    pub(crate) fn has_unignored_program_value(&self, ignore_changes: &IgnoreChanges) -> bool {
+        self.program_values.keys().any(|name| !ignore_changes.overlaps_property(name))
     }
 
-    /// Carries the originals of the inputs that are still ignored through an update.
-    pub(crate) fn with_ignored_originals(mut self, earlier: &Self, ignore_changes: &IgnoreChanges) -> Self {
-        self.originals.clone_from(&earlier.originals);
-        self.originals.retain(|name, _| ignore_changes.overlaps_property(name));
+    /// Carries the program's values of the inputs that are still ignored through an update.
+    pub(crate) fn with_ignored_program_values(mut self, earlier: &Self, ignore_changes: &IgnoreChanges) -> Self {
+        self.program_values.clone_from(&earlier.program_values);
+        self.program_values.retain(|name, _| ignore_changes.overlaps_property(name));
         self
     }
 

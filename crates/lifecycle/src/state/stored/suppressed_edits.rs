@@ -6,42 +6,37 @@
 //! comparison with the checkpoint would replace the resource under an unchanged program. A refresh still compares the
 //! adopted value with AWS.
 
-use std::borrow::Cow;
-
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Value};
 
-use super::checkpoint;
+use super::{Source, StoredState};
 use crate::model::marks::Mark;
 use crate::model::nulls::has_null;
-use crate::model::place::{Object, Place, Shape};
-use crate::model::resource_type::ResourceType;
+use crate::model::place::{Place, Shape};
 use crate::state::secrets::secret_if;
-use crate::state_keys::{IMPORTED, PENDING, UNCLAIMED, UNSENT};
 
-/// Returns `state` with the engine's immutable values in its checkpoint. Both must be canonical.
-pub(super) fn adopt<'m>(mut state: Cow<'m, Map>, engine: Option<&Map>, resource_type: ResourceType) -> Cow<'m, Map> {
-    let Some((engine, recorded)) = engine.filter(|inputs| !inputs.is_empty()).zip(checkpoint::inputs(&state)) else {
-        return state;
-    };
-    // After an import or a failed write, the two differ for other reasons.
-    let is_settled = [IMPORTED, UNCLAIMED, PENDING, UNSENT].iter().all(|key| !state.contains_key(*key));
-    // The engine also has what Check adds and Diff withholds: a generated name, default tags and nulls.
-    let added_by_check =
-        [resource_type.auto_name().map(|spec| spec.property), resource_type.resource.tags().map(|tags| tags.property)];
-    let mut adopted = recorded.clone();
-    for name in recorded.keys().chain(engine.keys()) {
-        let (place, value) = (Object::of(resource_type).member(name).1, engine.get(name));
-        let has_transform = place.is_immutable() && place.marks.rewrite().is_some();
-        let is_from_program = !added_by_check.contains(&Some(name.as_str())) && !value.is_some_and(has_null);
-        if (is_settled && is_from_program) || (has_transform && value.is_some() && recorded.contains_key(name)) {
-            adopt_property(&mut adopted, name, value, place);
+impl StoredState {
+    /// Gives the checkpoint the engine's immutable values. Both must be canonical.
+    pub(super) fn adopt_suppressed_edits(&mut self, engine: &Map) {
+        let (resource_type, object) = (self.resource_type, self.object());
+        // After an import or a failed write, the two differ for other reasons.
+        let is_settled = self.source == Source::Program && !self.is_unsettled();
+        let Some(recorded) = self.inputs.as_mut().filter(|recorded| *recorded != engine) else { return };
+        // The engine also has what Check adds and Diff withholds: a generated name, default tags and nulls.
+        let added_by_check = [
+            resource_type.auto_name().map(|spec| spec.property),
+            resource_type.resource.tags().map(|tags| tags.property),
+        ];
+        let names = std::collections::BTreeSet::from_iter(recorded.keys().chain(engine.keys()).cloned());
+        for name in &names {
+            let (place, value) = (object.member(name).1, engine.get(name));
+            let has_transform = place.is_immutable() && place.marks.rewrite().is_some();
+            let is_from_program = !added_by_check.contains(&Some(name.as_str())) && !value.is_some_and(has_null);
+            if (is_settled && is_from_program) || (has_transform && value.is_some() && recorded.contains_key(name)) {
+                adopt_property(recorded, name, value, place);
+            }
         }
     }
-    if adopted != *recorded {
-        checkpoint::put(state.to_mut(), adopted);
-    }
-    state
 }
 
 /// Copies the immutable parts of `engine`. An updatable part stays a difference, which an update then applies.

@@ -4,9 +4,11 @@ use metadata::model::{Handler, Handlers, Property, Resource, Type};
 use serde_json::{Value as Json, json};
 
 use super::*;
+use crate::state::entry::Placement;
+use crate::state::outline::Outline;
 
 /// `size` and `key` are ordinary properties, `env` is a map, and `password` is write-only.
-fn thing() -> ResourceType {
+pub(crate) fn thing() -> ResourceType {
     let property = |name: &str, ty| Property {
         name: name.to_owned(),
         cfn_name: name.to_owned(),
@@ -34,7 +36,7 @@ fn thing() -> ResourceType {
 }
 
 /// Reads `size=1 key=k env.A=*secret`.
-fn map(text: &str) -> Map {
+pub(crate) fn map(text: &str) -> Map {
     let mut members = Map::new();
     for (path, text) in text.split_whitespace().map(|pair| pair.split_once('=').unwrap()) {
         let value = match text.strip_prefix('*') {
@@ -58,7 +60,7 @@ fn step(stored: &Map, text: &str) -> Map {
     let (inputs, live) = rest.split_once("->").unwrap_or((rest, ""));
     let (news, live) = (map(inputs), map(live));
 
-    let state = StoredState::parse(thing(), stored, None);
+    let state = parse(stored);
     let (state, _) = if name.contains("update") { state.claimed_by(&news) } else { (state, None) };
     let mut before = state.outputs().clone();
     before.remove("password");
@@ -85,10 +87,26 @@ fn step(stored: &Map, text: &str) -> Map {
         "open-update" => state.update_failed(write, live, token()),
         other => panic!("no transition {other}"),
     };
-    next.serialize()
+    serialize(next)
 }
 
-fn run(history: &str) -> Map {
+fn decode(stored: Map) -> StateEntry {
+    StateEntry::decode(stored, std::time::Duration::ZERO).0
+}
+
+fn parse(stored: &Map) -> StoredState {
+    StoredState::of(thing(), decode(stored.clone()), None)
+}
+
+fn serialize(state: StoredState) -> Map {
+    state.into_entry().encode(Placement::default())
+}
+
+pub(crate) fn run(history: &str) -> StateEntry {
+    decode(stored_after(history))
+}
+
+fn stored_after(history: &str) -> Map {
     history.split("; ").fold(Map::new(), |stored, text| step(&stored, text))
 }
 
@@ -149,15 +167,15 @@ fn transitions() {
         ("import -> size=1 key=k", "update size=1 -> size=1 key=k", "size=1", ""),
     ] {
         let history = if rest.is_empty() { first.to_owned() } else { format!("{first}; {rest}") };
-        let stored = run(&history);
-        assert_eq!(checkpoint::inputs(&stored), Some(&map(inputs)), "{history}");
+        let stored = stored_after(&history);
+        assert_eq!(run(&history).inputs, Some(map(inputs)), "{history}");
 
         let reserved = stored
             .keys()
-            .filter(|key| ![INPUTS, FOREIGN].contains(&key.as_str()))
+            .filter(|key| !["__inputs", "__foreign"].contains(&key.as_str()))
             .filter_map(|key| key.strip_prefix("__"));
         assert_eq!(reserved.collect::<Vec<_>>().join(" "), keys, "{history}");
-        assert_eq!(StoredState::parse(thing(), &stored, None).serialize(), stored, "{history}");
+        assert_eq!(serialize(parse(&stored)), stored, "{history}");
     }
 }
 
@@ -171,25 +189,38 @@ fn only_a_successful_write_fills_in_a_value() {
         ("create size=1 -> size=1; fail-update size=2 -> size=2 key=k", false),
         ("import -> size=1 key=k; update size=1 -> size=1 key=k", false),
     ] {
-        assert_eq!(run(history).get(FOREIGN), is_filled.then(|| Value::from(Map::new())).as_ref(), "{history}");
+        assert_eq!(
+            stored_after(history).get("__foreign"),
+            is_filled.then(|| Value::from(Map::new())).as_ref(),
+            "{history}"
+        );
     }
 }
 
 #[test]
 fn an_open_update_is_stored_without_its_values() {
-    let stored = run("create size=1 -> size=1; open-update size=2 env.A=a env.B=*canary -> size=1");
+    let stored = stored_after("create size=1 -> size=1; open-update size=2 env.A=a env.B=*canary -> size=1");
     let pending: Json = json!({"request": "token", "sent": {"env": {"A": false, "B": true}, "size": false}});
-    assert_eq!(stored[PENDING], value::json::from_json(&pending));
+    assert_eq!(stored["__pending"], value::json::from_json(&pending));
 }
 
 #[test]
 fn malformed_keys_hide_nothing() {
     for damage in [json!(1), json!("text"), json!([]), json!({"create": 1, "sent": 2, "inputs": 3, "tentative": 4})] {
-        for key in [IMPORTED, UNCLAIMED, UNSENT, LAST_WRITE, EXPECTED, PENDING, CREATED, FOREIGN] {
-            let mut stored = run("create size=1 key=k -> size=1 key=k");
+        for key in [
+            "__imported",
+            "__unclaimed",
+            "__unsent",
+            "__lastWrite",
+            "__expected",
+            "__pending",
+            "__created",
+            "__foreign",
+        ] {
+            let mut stored = stored_after("create size=1 key=k -> size=1 key=k");
             stored.insert(key.to_owned(), value::json::from_json(&damage));
-            let state = StoredState::parse(thing(), &stored, None);
-            assert_eq!(state.is_unsettled(), key == PENDING, "{key}: {damage}");
+            let state = parse(&stored);
+            assert_eq!(state.is_unsettled(), key == "__pending", "{key}: {damage}");
             assert_eq!(state.applied(&map("size=2")), map("size=2"), "{key}: {damage}");
         }
     }
@@ -198,7 +229,7 @@ fn malformed_keys_hide_nothing() {
 #[test]
 fn only_a_well_formed_pending_create_is_unfinished() {
     let is_unfinished = |pending: Json| {
-        StoredState::has_unfinished_create(&Map::from([(PENDING.to_owned(), value::json::from_json(&pending))]))
+        decode(Map::from([("__pending".to_owned(), value::json::from_json(&pending))])).has_unfinished_create()
     };
     for create in ["open", "unread", "failed", "irreparable"] {
         assert!(is_unfinished(json!({"create": create})), "{create}");
@@ -206,7 +237,7 @@ fn only_a_well_formed_pending_create_is_unfinished() {
     for pending in [json!({"sent": {}}), json!({"create": "x"}), json!({"create": true}), json!("failed"), Json::Null] {
         assert!(!is_unfinished(pending.clone()), "{pending}");
     }
-    assert!(!StoredState::has_unfinished_create(&Map::new()));
+    assert!(!decode(Map::new()).has_unfinished_create());
 }
 
 #[test]
@@ -215,16 +246,40 @@ fn generated_identifier_of_a_resumed_create_stays_ours_and_keeps_its_creation_ti
         [(Creation::Open, true, false), (Creation::Open, false, true), (Creation::Failed, true, true)]
     {
         let state = StoredState::create_failed(thing(), &map("size=1"), None, creation, Some("t".to_owned()));
-        let stored = state.with_creation_time(Some(5.0)).with_generated_identifier(is_generated).serialize();
-        assert_eq!(StoredState::creation_time(&stored), Some(5.0));
-        assert_eq!(StoredState::parse(thing(), &stored, None).is_identifier_chosen(), is_chosen, "{creation:?}");
+        let stored = serialize(state.with_creation_time(Some(5.0)).with_generated_identifier(is_generated));
+        assert_eq!(parse(&stored).created_at, Some(5.0));
+        assert_eq!(parse(&stored).is_identifier_chosen(), is_chosen, "{creation:?}");
     }
 }
 
 #[test]
 fn checkpoint_hides_a_value_that_only_the_outputs_have() {
-    let mut stored = map("key=k");
-    assert_eq!(checkpoint::inputs_or_all(&stored), &map("key=k"));
-    checkpoint::put(&mut stored, map("size=1"));
-    assert_eq!(checkpoint::inputs_or_all(&stored), &map("size=1"));
+    assert_eq!(StateEntry::new(map("key=k"), None).inputs_or_outputs(), &map("key=k"));
+    assert_eq!(StateEntry::new(map("key=k"), Some(map("size=1"))).inputs_or_outputs(), &map("size=1"));
+}
+
+#[test]
+fn every_checkpoint_format_is_read() {
+    let plain = Value::object([("n", "a".into())]);
+    for (form, is_found) in [
+        (plain.clone(), true),
+        (Value::secret(plain.clone()), true),
+        (Value::Secret(Box::new(Value::secret(plain))), true),
+        (Value::Null, false),
+        (Value::secret(Value::Null), false),
+        ("text".into(), false),
+    ] {
+        assert_eq!(decode(Map::from([("__inputs".to_owned(), form)])).inputs.is_some(), is_found);
+    }
+}
+
+#[test]
+fn checkpoint_wrapper_does_not_make_values_secret() {
+    use crate::diagnostics::redact::Secrets;
+    let stored = stored_after("create key=visible password=*canary ->");
+    for secrets in
+        [Secrets::of(decode(stored.clone()).maps()), Secrets::of([&crate::state::entry::without_envelopes(stored)])]
+    {
+        assert_eq!(secrets.hide("visible canary".to_owned()), "visible [secret]");
+    }
 }

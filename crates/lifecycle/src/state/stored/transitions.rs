@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use value::{Map, PropertyPath};
 
-use super::{Creation, Origin, Pending, StoredState};
+use super::{Creation, Pending, Source, StateEntry, StoredState};
 use crate::compare::is_equal;
 use crate::inputs::validate::{Schema, exclusive};
 use crate::model::marks::Mark;
@@ -40,23 +40,11 @@ impl StoredState {
     /// A program's inputs and a read, which gets their secret marks and write-only values.
     fn new(resource_type: ResourceType, inputs: Map, live: Map) -> Self {
         let empty = Self {
-            resource_type,
-            outputs: Map::new(),
-            inputs: None,
-            origin: Origin::Program,
             last_write: Some(LastWrite::default()),
-            expected: Map::new(),
-            unapplied: Vec::new(),
             is_written: true,
-            unwritten: Origins::Foreign,
-            pending: Pending::default(),
-            unsent: None,
-            originals: Map::new(),
-            guarded: BTreeSet::new(),
-            note: None,
-            created_at: None,
             default_tags: tags::immutable::default_keys(resource_type, &inputs),
             ownership: Ownership::created(resource_type, &inputs, &live),
+            ..StateEntry::<()>::default().with_type(resource_type)
         };
         empty.with_read(inputs, live)
     }
@@ -65,7 +53,7 @@ impl StoredState {
     pub(crate) fn created(resource_type: ResourceType, inputs: &Map, live: Map) -> Self {
         let state = Self::new(resource_type, inputs.clone(), live);
         let last_write = Some(LastWrite::capture(resource_type, inputs, &state.outputs));
-        Self { last_write, unwritten: Origins::Filled, ..state }
+        Self { last_write, origins: Origins::Filled, ..state }
     }
 
     /// An earlier run's create succeeded. Its read may be hours late, so every difference may be drift.
@@ -166,7 +154,7 @@ impl StoredState {
             exclusive::keep_one(self.resource_type.resource, schema, &mut inputs);
         }
         Self {
-            origin: Origin::Import,
+            source: Source::Import,
             default_tags: None,
             ownership: Ownership::default(),
             ..Self::new(self.resource_type, inputs, live)
@@ -175,7 +163,7 @@ impl StoredState {
 
     /// Drops the entries that an import did not return, unless `program` lists them. Their absence is not a removal.
     pub(crate) fn without_rejected_entries(mut self, program: &Map) -> Self {
-        if self.origin == Origin::Import && self.inputs.is_some() {
+        if self.source == Source::Import && self.inputs.is_some() {
             self.inputs = Some(self.engine_inputs(program));
         }
         self
@@ -185,7 +173,7 @@ impl StoredState {
     /// rejects, except for those in the engine's `current` inputs.
     pub fn engine_inputs(&self, current: &Map) -> Map {
         let mut inputs = self.inputs.clone().unwrap_or_default();
-        if self.origin == Origin::Import {
+        if self.source == Source::Import {
             rejected_entries::omit_from_import(self.resource_type.resource, &mut inputs, current);
         }
         inputs
@@ -194,26 +182,26 @@ impl StoredState {
     /// Narrows imported inputs to those that the program takes over. Returns no [`Adoption`] if there is no unclaimed
     /// import, or if the entries that the program omits count as removals.
     pub(crate) fn claimed_by(mut self, news: &Map) -> (Self, Option<Adoption>) {
-        let Some(imported) = self.inputs.as_ref().filter(|_| self.origin == Origin::Import) else {
+        let Some(imported) = self.inputs.as_ref().filter(|_| self.source == Source::Import) else {
             return (self, None);
         };
         let listed = self.listed(news, imported).into_owned();
         let omits_entries = self.ownership.claim(self.resource_type, imported, news);
         let mut adoption = Adoption::of_import(self.resource_type, &listed, &self.listed(news, &self.outputs), news);
         let claimed = std::mem::take(&mut adoption.inputs);
-        let origin = Origin::ClaimedImport;
+        let source = Source::ClaimedImport;
         // A program that repeats every imported property is the code that `pulumi import` printed. That code had every
         // entry of its lists and maps too, so the user has removed those that are missing, unless AWS adds its own.
         let is_extended = |name: &String| writes::is_extended(self.resource_type.cfn_type(), name);
         if adoption.gap == Gap::Entries && !adoption.unmanaged.iter().any(is_extended) {
             let last_write = LastWrite::default().with_tentative(self.resource_type, &claimed, &self.outputs);
-            return (Self { origin, inputs: Some(listed), last_write: Some(last_write), ..self }, None);
+            return (Self { source, inputs: Some(listed), last_write: Some(last_write), ..self }, None);
         }
         if omits_entries {
             adoption.gap = adoption.gap.max(Gap::Entries);
         }
         let last_write = Some(LastWrite::capture(self.resource_type, &claimed, &self.outputs));
-        (Self { origin, inputs: Some(claimed), last_write, ..self }, Some(adoption))
+        (Self { source, inputs: Some(claimed), last_write, ..self }, Some(adoption))
     }
 
     /// The open request has ended, or AWS no longer reports it.
@@ -291,11 +279,12 @@ impl StoredState {
             Creation::Complete | Creation::Unread => Creation::Complete,
             Creation::Open | Creation::Failed => Creation::Failed,
         };
-        let origin = if self.origin == Origin::Engine { Origin::Program } else { self.origin };
+        let source = if self.source == Source::Engine { Source::Program } else { self.source };
         let pending = Pending { creation, is_irreparable: self.is_irreparable(), sent: masked, ..Pending::default() };
-        let (unapplied, originals) = (Vec::new(), self.originals_after(&refreshed.inputs));
+        let (unapplied, program_values) = (Vec::new(), self.program_values_after(&refreshed.inputs));
         let (last_write, guarded) = (Some(last_write), self.guarded_inputs());
-        let state = Self { origin, last_write, expected, unapplied, originals, guarded, pending, ownership, ..self };
+        let state =
+            Self { source, last_write, expected, unapplied, program_values, guarded, pending, ownership, ..self };
         (state.with_read(std::mem::take(&mut refreshed.inputs), live), refreshed, kept)
     }
 
@@ -341,7 +330,7 @@ impl StoredState {
             last_write: Some(last_write),
             ownership,
             expected: expected::after_write(&remaining, new, &returned, &after, self.object()),
-            unwritten: self.origins(live, old).follow(self.object(), (live, &state.outputs), new, Cause::OurWrite),
+            origins: self.origins(live, old).follow(self.object(), (live, &state.outputs), new, Cause::OurWrite),
             created_at: self.created_at,
             default_tags: self.default_tags.clone(),
             ..state
@@ -408,7 +397,7 @@ impl StoredState {
         let creation = if self.creation() == Creation::Unread { Creation::Complete } else { self.creation() };
         let is_generated = self.pending.is_generated;
         let state = Self {
-            origin: if self.origin == Origin::Engine { Origin::ClaimedImport } else { self.origin },
+            source: if self.source == Source::Engine { Source::ClaimedImport } else { self.source },
             last_write: Some(self.last_write(live).with_tentative(self.resource_type, &rewritten, &after)),
             expected: expected::after_write(old, old, &self.returned(live), &after, object),
             pending: Pending { creation, is_generated, request, sent: Some(sent), ..Pending::default() },
@@ -446,9 +435,9 @@ impl StoredState {
     fn with_read(self, mut inputs: Map, mut live: Map) -> Self {
         complete_read(&mut inputs, &mut live, self.resource_type);
         self.ownership.mark_foreign(self.resource_type, &inputs, &mut live);
-        let state = Self { unwritten: self.origins(&live, &inputs), inputs: Some(inputs), outputs: live, ..self };
+        let state = Self { origins: self.origins(&live, &inputs), inputs: Some(inputs), outputs: live, ..self };
         // An earlier provider may have stored a credential in clear, so the previous read excuses nothing.
-        Self { note: None, ..state }.with_searched_outputs(&Map::new(), |state, name| !state.is_text(name))
+        Self { drift_note: None, ..state }.with_searched_outputs(&Map::new(), |state, name| !state.is_text(name))
     }
 }
 

@@ -17,15 +17,11 @@ use crate::model::dynamic_type;
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::place::unsecret_mut;
 use crate::model::resource_type::ResourceType;
+use crate::state::entry::DriftNote;
 use crate::state::omitted::{self, Change};
 use crate::state::origins::Cause;
 use crate::state::reads::value_at;
 use crate::state::shared_lists::{NewEntry, Reads};
-use crate::state_keys::DRIFT;
-
-/// The fields of [`DRIFT`].
-const RUN: &str = "run";
-const FORMER: &str = "former";
 
 #[derive(Default)]
 pub(crate) struct Unaccepted {
@@ -53,16 +49,6 @@ impl Unaccepted {
 }
 
 impl StoredState {
-    /// Whether any refresh has left a note in `stored`.
-    pub fn has_any_note(stored: &Map) -> bool {
-        stored.contains_key(DRIFT)
-    }
-
-    /// Whether a refresh of this run has left a note in `stored`, without parsing the rest.
-    pub(crate) fn has_note(stored: &Map, run: impl FnOnce() -> Option<String>) -> bool {
-        stored.get(DRIFT).is_some_and(|note| run().is_some_and(|run| former(Some(note), &run).is_some()))
-    }
-
     /// The changes in `live` since the outputs were last accepted. `run` selects the note that still counts.
     /// For `watched`, see [`crate::Lifecycle::watching`].
     pub(crate) fn unaccepted(
@@ -73,7 +59,7 @@ impl StoredState {
         run: Option<&str>,
     ) -> Unaccepted {
         let mut earlier = Cow::Borrowed(&self.outputs);
-        if let Some(former) = run.and_then(|run| former(self.note.as_ref(), run)) {
+        if let Some(former) = run.and_then(|run| self.former_outputs(run)) {
             earlier.to_mut().extend(former.clone());
         }
 
@@ -89,16 +75,14 @@ impl StoredState {
     }
 
     /// The note for the state that replaces this one.
-    pub(crate) fn note(&self, changes: &Unaccepted, run: &str) -> Option<Value> {
+    pub(crate) fn drift_note(&self, changes: &Unaccepted, run: String) -> Option<DriftNote> {
         let names = changes.values.iter().map(Change::name).chain(changes.entries.iter().map(|it| it.name.as_str()));
-        let former = BTreeSet::from_iter(names)
-            .into_iter()
-            .map(|name| (name, self.outputs.get(name).cloned().unwrap_or_default()));
-        (!changes.is_empty()).then(|| Value::object([(RUN, run.into()), (FORMER, Value::object(former))]))
+        let former = names.map(|name| (name.to_owned(), self.outputs.get(name).cloned().unwrap_or_default()));
+        (!changes.is_empty()).then(|| DriftNote { run, former: former.collect() })
     }
 
-    pub(crate) fn with_note(self, note: Option<Value>) -> Self {
-        Self { note, ..self }
+    pub(crate) fn with_drift_note(self, drift_note: Option<DriftNote>) -> Self {
+        Self { drift_note, ..self }
     }
 
     /// Takes the changes that the read `before` a write had out of the outputs. The effects of that write stay.
@@ -125,12 +109,7 @@ impl StoredState {
 
         // The origins are those of the true read, at the indexes of the entries that are left.
         let inputs = self.inputs.clone().unwrap_or_default();
-        let unwritten = self.unwritten.follow(self.object(), (&self.outputs, &outputs), &inputs, Cause::Unknown);
-        Self { outputs, unwritten, ..self }
+        let origins = self.origins.follow(self.object(), (&self.outputs, &outputs), &inputs, Cause::Unknown);
+        Self { outputs, origins, ..self }
     }
-}
-
-fn former<'v>(note: Option<&'v Value>, run: &str) -> Option<&'v Map> {
-    let note = note?.unsecret();
-    note.get(FORMER)?.as_object().filter(|_| note.get(RUN).and_then(Value::as_str) == Some(run))
 }

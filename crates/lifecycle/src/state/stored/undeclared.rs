@@ -1,7 +1,7 @@
 //! Carries the stored inputs that the type does not declare through a refresh.
 //!
 //! A provider with newer schemas has stored them. This one cannot compare them with AWS, so the rules see only the
-//! [canonical](checkpoint::canonical_inputs) inputs, and a refresh then puts the others back unchanged. Without one that
+//! [canonical](super::canonical::inputs) inputs, and a refresh then puts the others back unchanged. Without one that
 //! is write-only and create-only, the newer provider would plan a replacement.
 //!
 //! Like a write-only value, such an input goes with an object or a list element that was removed in AWS.
@@ -11,7 +11,8 @@ use std::collections::BTreeSet;
 use metadata::view::Type;
 use value::{Map, Value};
 
-use super::checkpoint::{self, canonical_input, declared_name};
+use super::StateEntry;
+use super::canonical::{canonical_input, declared_name};
 use crate::compare::pairing::{By, Fallback, Pairs, has_another_key};
 use crate::model::place::{Object, Place, Shape, unsecret_mut};
 use crate::model::union;
@@ -53,8 +54,8 @@ enum Section<'a> {
 
 impl Undeclared {
     /// Returns `None` if the type declares every stored input.
-    pub(crate) fn find(object: Object, outputs: &Map, engine_inputs: Option<&Map>) -> Option<Self> {
-        let (checkpoint, engine_inputs) = (checkpoint::inputs(outputs), engine_inputs.filter(|it| !it.is_empty()));
+    pub(crate) fn find(object: Object, entry: &StateEntry, engine_inputs: Option<&Map>) -> Option<Self> {
+        let (checkpoint, engine_inputs) = (entry.inputs.as_ref(), engine_inputs.filter(|it| !it.is_empty()));
         let (checkpoint, engine_inputs) = checkpoint.or(engine_inputs).zip(engine_inputs.or(checkpoint))?;
         let mut names = BTreeSet::new();
         for inputs in [checkpoint, engine_inputs] {
@@ -65,21 +66,20 @@ impl Undeclared {
             names,
             checkpoint: checkpoint.clone(),
             engine_inputs: engine_inputs.clone(),
-            outputs: outputs.clone(),
+            outputs: entry.outputs.clone(),
         })
     }
 
     /// Puts them back into the result of a refresh. Each copy of the inputs gets those that it had.
-    pub(crate) fn restore(&self, outputs: &mut Map, engine_inputs: &mut Map) {
+    pub(crate) fn restore(&self, entry: &mut StateEntry, engine_inputs: &mut Map) {
         let root = Parent::root(self.object);
-        let mut inputs = checkpoint::inputs(outputs).cloned().unwrap_or_default();
-        Section::Inputs.carry_members(&self.checkpoint, &mut inputs, root);
+        let (inputs, outputs) = (entry.inputs.get_or_insert_default(), &mut entry.outputs);
+        Section::Inputs.carry_members(&self.checkpoint, inputs, root);
         Section::Inputs.carry_members(&self.engine_inputs, engine_inputs, root);
         Section::Outputs(&self.names).carry_members(&self.outputs, outputs, root);
 
-        secrets::mark(engine_inputs, &mut inputs, self.object);
-        secrets::mark(&inputs, outputs, self.object);
-        checkpoint::put(outputs, inputs);
+        secrets::mark(engine_inputs, inputs, self.object);
+        secrets::mark(inputs, outputs, self.object);
     }
 }
 

@@ -5,16 +5,11 @@
 
 use value::{Map, PropertyPath};
 
-use super::{Creation, Pending, StoredState};
+use super::{Creation, StoredState};
 use crate::state::masks;
 use crate::state::outline::Outline;
 
 impl StoredState {
-    /// Whether a write is unfinished, apart from the values that no read shows.
-    pub(crate) fn has_pending_write(&self) -> bool {
-        self.pending != Pending::default()
-    }
-
     /// Whether the mark is set, the create is complete, and no request may be running.
     pub(crate) fn awaits_restore(&self) -> bool {
         self.unsent.is_some() && self.creation() == Creation::Complete && self.open_request().is_none()

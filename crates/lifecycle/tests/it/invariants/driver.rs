@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle::model::requests::Failure;
 use metadata::view::{Properties, Resource, Type};
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
@@ -11,6 +10,7 @@ use crate::support::fake_cloud::{FakeCloud, Script};
 use crate::support::handler::without;
 use crate::support::record::Record;
 use crate::support::rng::Random;
+use crate::support::stored::Failure;
 
 /// A resource type and the cloud that holds its one resource. Each step returns a new record, so a test can branch.
 pub struct Driver {

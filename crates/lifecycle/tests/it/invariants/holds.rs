@@ -8,13 +8,13 @@
 
 use lifecycle::model::convert::{from_cfn, to_cfn};
 use lifecycle::model::place::Object;
-use lifecycle::model::requests::Failure;
 use metadata::view::{Operation, Resource};
 use serde_json::Value as Json;
 use value::Map;
 
 use super::driver::{Driver, hidden, same};
 use crate::support::record::Record;
+use crate::support::stored::Failure;
 
 /// How an edit ended. A provider that never updates would satisfy most invariants, so callers count these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,9 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle::model::requests::{CheckRequest, CheckResult, Code, Failure, Settings};
+use lifecycle::model::requests::{CheckResult, Code, Settings};
 use lifecycle::model::resource_type::ResourceType;
 use lifecycle::model::tags::TagRules;
+use lifecycle::requests::CheckRequest;
 use metadata::model::Type::{self, Any, Boolean, String as Text};
 use metadata::model::{Tags, TagsStyle};
 use metadata::view::Resource;
@@ -15,6 +16,7 @@ use crate::invariants::driver::same;
 use crate::invariants::models::{list, map, object, prop, resource};
 use crate::support::calls::check;
 use crate::support::rng::Random;
+use crate::support::stored::Failure;
 
 /// Samples per style.
 const VALUES: u64 = 500;

@@ -1,10 +1,11 @@
 //! Updates whose caller disregards a replacement that Diff has planned.
 
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
 use serde_json::json;
 
 use super::{json_of, outputs, resource};
 use crate::support::deployment::{Deployment, History, with};
+use crate::support::stored::Failure;
 
 #[tokio::test]
 async fn an_update_that_needs_a_replacement_fails_before_it_writes() {

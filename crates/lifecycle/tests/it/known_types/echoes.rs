@@ -153,5 +153,5 @@ async fn echo_is_plain_again_once_the_read_lacks_the_secret() {
 fn echo_is_secret_in_a_preview() {
     let inputs = props(machine(secret("canary")));
     assert!(predict::create(resource(MACHINE), &inputs)["definitionString"].is_secret());
-    assert!(predict::update(resource(MACHINE), &Map::new(), &inputs)["definitionString"].is_secret());
+    assert!(predict::update(resource(MACHINE), &Map::new(), None, &inputs)["definitionString"].is_secret());
 }

@@ -1,12 +1,12 @@
 //! The update after a failed create, and the status that AWS gives the resource. The tests with the engine cover every type.
 
-use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 use value::Map;
 
 use super::resource;
 use crate::support::fake_cloud::{FakeCloud, Outcome, Script};
 use crate::support::record::Record;
+use crate::support::stored::Failure;
 use crate::support::values::{props, urn};
 
 const FAILED: &str = "AWS reports this resource as failed";

@@ -2,12 +2,12 @@
 
 use lifecycle::model::convert::to_cfn;
 use lifecycle::model::place::Object;
-use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::resource;
 use super::values::props;
 use crate::support::deployment::{Deployment, History, NOTHING, with};
+use crate::support::stored::Failure;
 
 const FIREWALLS: [&str; 2] = ["wafv2:WebAcl", "wafv2:RuleGroup"];
 

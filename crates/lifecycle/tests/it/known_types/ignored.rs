@@ -1,13 +1,12 @@
 //! Updates under `ignoreChanges`. The provider applies the engine's rule again, so the tests pass the program as written.
 
-use lifecycle::model::requests::{DiffRequest, Failure};
-use lifecycle::state::checkpoint;
 use serde_json::{Value as Json, json};
 
 use super::resource;
 use crate::support::calls::diff;
 use crate::support::deployment::{Deployment, History, NOTHING, with};
 use crate::support::fake_cloud::{Outcome, service_error};
+use crate::support::stored::{DiffRequest, Failure, checkpoint};
 use crate::support::values::{props, urn};
 
 type Entries<'a> = &'a [(&'a str, u32)];

@@ -1,10 +1,10 @@
 //! Updates of a shared list while `ignoreChanges` names a part of an entry's key.
 
-use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::{json_of, outputs, resource};
 use crate::support::deployment::{Deployment, History, with};
+use crate::support::stored::Failure;
 
 const GROUP: &str = "ec2:SecurityGroup";
 const ADDRESS: &str = "securityGroupIngress[0].cidrIp";

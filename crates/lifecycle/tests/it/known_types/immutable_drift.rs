@@ -1,9 +1,9 @@
 //! Create-only values that change in AWS.
 
-use lifecycle::state::checkpoint;
 use serde_json::{Value as Json, json};
 
 use crate::support::deployment::{Deployment, History, NOTHING, with};
+use crate::support::stored::checkpoint;
 use crate::support::values::props;
 
 struct Case {

@@ -1,11 +1,11 @@
 //! Removed inputs whose value AWS keeps.
 
-use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::{json_of, outputs, resource};
 use crate::support::deployment::{Deployment, History, with};
 use crate::support::fake_cloud::Outcome;
+use crate::support::stored::Failure;
 
 const ROLE: &str = "arn:aws:iam::111122223333:role/orders";
 const OTHER_ROLE: &str = "arn:aws:iam::111122223333:role/other";

@@ -1,13 +1,13 @@
 //! Reads and updates of a resource whose last write is unfinished, while the cause of that lasts.
 
 use lifecycle::cloud::{CloudError, CloudErrorKind, CreateFailure};
-use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 use value::Map;
 
 use super::resource;
 use crate::support::fake_cloud::{FakeCloud, Script, service_error};
 use crate::support::record::Record;
+use crate::support::stored::Failure;
 use crate::support::values::{props, urn};
 
 const EXCLUDE: &str = "\n    pulumi up --exclude 'urn:pulumi:dev::test::aws-native:test:Thing::thing' ";

@@ -1,10 +1,10 @@
 //! Values that a read returns as a placeholder.
 
-use lifecycle::state::checkpoint;
 use serde_json::{Value as Json, json};
 
 use crate::support::deployment::{Deployment, History, NOTHING, with};
 use crate::support::fake_cloud::Outcome;
+use crate::support::stored::checkpoint;
 use crate::support::values::{props, val};
 
 /// A resource with one masked value.

@@ -1,10 +1,10 @@
 //! The three-way merge of an update, on real types, for state with and without known origins.
 
-use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
 use crate::support::deployment::{Deployment, History};
+use crate::support::stored::Failure;
 use crate::support::values::props;
 
 #[tokio::test]

@@ -1,7 +1,8 @@
 //! Diff behavior of popular resource types, using their real metadata.
 
 use lifecycle::model::convert::from_cfn;
-use lifecycle::model::requests::{ChangeKind, DiffRequest, DiffResult};
+use lifecycle::model::requests::ChangeKind;
+use lifecycle::requests::DiffResult;
 use lifecycle::state::refresh::refresh;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -67,6 +68,7 @@ mod write_only;
 use values::{props, state, urn};
 
 use crate::support::calls::{diff, patch};
+use crate::support::stored::{DiffRequest, checkpoint};
 use crate::support::values;
 
 fn resource(token: &str) -> Resource {
@@ -311,7 +313,8 @@ fn stable_outputs_of_known_types_stay_known() {
         let mut olds = state(json!({ "arn": "known", fixed: "known" }), json!({}));
         olds.extend(other.map(|other| (other.to_owned(), "known".into())));
 
-        let outputs = lifecycle::change::predict::update(resource(token), &olds, &props(own));
+        let outputs =
+            lifecycle::change::predict::update(resource(token), &olds, checkpoint::inputs(&olds), &props(own));
         assert_eq!(outputs.get(fixed), Some(&"known".into()), "{token}");
         if let Some(other) = other {
             assert!(outputs[other].is_unknown(), "{token}.{other}");

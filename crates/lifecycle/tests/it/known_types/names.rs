@@ -1,7 +1,8 @@
 //! Generated names that AWS accepts.
 
 use lifecycle::inputs::autoname::looks_generated_by;
-use lifecycle::model::requests::{CheckRequest, Settings};
+use lifecycle::model::requests::Settings;
+use lifecycle::requests::CheckRequest;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 use value::Value;

@@ -1,9 +1,10 @@
 //! Updates whose patch exceeds Cloud Control's limit.
 
-use lifecycle::model::requests::{Code, Failure};
+use lifecycle::model::requests::Code;
 use serde_json::{Value as Json, json};
 
 use crate::support::deployment::{Deployment, History};
+use crate::support::stored::Failure;
 
 const LIMIT: usize = 262_144;
 const TOO_LONG: &str = "1 validation error detected: Value at 'patchDocument' failed to satisfy constraint: Member \

@@ -1,12 +1,12 @@
 //! Replacement order, derived properties, and plans and patches of long lists.
 
-use lifecycle::model::requests::DiffRequest;
 use serde_json::{Value as Json, json};
 
 use crate::known_types::values::{props, state, urn};
 use crate::known_types::{json_of, patched, planned, refreshed, resource};
 use crate::support::calls::diff;
 use crate::support::deployment::{Deployment, NOTHING};
+use crate::support::stored::DiffRequest;
 
 fn deletes_first(token: &str, old: &Json, change: Json) -> bool {
     let mut new = old.clone();

@@ -1,17 +1,19 @@
 //! The Diff without a Check by which the engine asks whether a dependent must be deleted first.
 
-use lifecycle::model::requests::{ChangeKind, CheckRequest, DiffRequest, DiffResult, Settings};
+use lifecycle::model::requests::{ChangeKind, Settings};
+use lifecycle::requests::{CheckRequest, DiffResult};
 use metadata::view::{Operation, Property, Resource};
 use value::{Map, Unknown, Urn, Value};
 
 use crate::support::calls::{check, diff};
 use crate::support::samples::samples_of;
+use crate::support::stored::{DiffRequest, checkpoint};
 
 /// Diffs `inputs` with one of them unknown, as a probe and then after a Check.
 fn probe_and_preview(resource: Resource, inputs: &Map, name: &str) -> [DiffResult; 2] {
     let urn = Urn::new("dev", "test", None, resource.token(), name).unwrap();
     let (mut olds, mut news) = (inputs.clone(), inputs.clone());
-    lifecycle::state::checkpoint::put(&mut olds, inputs.clone());
+    checkpoint::put(&mut olds, inputs.clone());
     news.insert(name.to_owned(), Value::from(Unknown::String));
     let request = DiffRequest {
         id: "id".to_owned(),

@@ -3,6 +3,7 @@
 use serde_json::{Value as Json, json};
 
 use crate::support::deployment::{Deployment, History, with};
+use crate::support::stored::checkpoint;
 
 const HISTORIES: [History; 3] = [History::Created, History::Switched, History::Imported];
 const REFUSAL: &str = "Service com.amazonaws.vpce.eu-central-1.vpce-svc-1 only supports the full-access endpoint policy. \
@@ -141,7 +142,7 @@ async fn only_a_delivery_to_a_bucket_keeps_its_s3_settings() {
         }
 
         let imported = Deployment::imported("logs:Delivery", &live).await;
-        let inputs = lifecycle::state::checkpoint::inputs(&imported.state).unwrap();
+        let inputs = checkpoint::inputs(&imported.state).unwrap();
         assert_eq!(inputs.contains_key("s3SuffixPath"), stays, "{destination}");
         assert!(stays || !inputs.contains_key("s3EnableHiveCompatiblePath"), "{destination}");
     }

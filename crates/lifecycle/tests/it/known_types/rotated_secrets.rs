@@ -1,11 +1,11 @@
 //! Errors that quote a secret whose current value only AWS has.
 
-use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::values::props;
 use crate::support::deployment::{Deployment, History, with};
 use crate::support::fake_cloud::service_error;
+use crate::support::stored::Failure;
 
 async fn assert_redacted(deployment: &mut Deployment, program: &Json, is_applied: bool) {
     let error = service_error("InvalidRequest", "too long: KEY=rotated-canary, STAGE=production");

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use cfn::java_pattern::{self, Pattern};
 use lifecycle::inputs::autoname::looks_generated_by;
 use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::{AutoNamingSettings, CheckRequest, CheckResult, Settings};
+use lifecycle::model::requests::{AutoNamingSettings, CheckResult, Settings};
+use lifecycle::requests::CheckRequest;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 

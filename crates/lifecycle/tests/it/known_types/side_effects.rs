@@ -1,11 +1,11 @@
 //! Edits that single types would drop, and unchanged inputs that they must not get again.
 
-use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::resource;
 use crate::support::deployment::{Deployment, History, NOTHING, with};
 use crate::support::fake_cloud::FakeCloud;
+use crate::support::stored::Failure;
 
 async fn deployed(token: &str, program: &Json) -> Deployment {
     let mut deployment = Deployment::undeployed(token);

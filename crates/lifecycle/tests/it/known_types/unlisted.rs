@@ -1,11 +1,11 @@
 //! Tags and list entries that neither the old nor the new program has.
 
-use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 use value::Value;
 
 use crate::support::deployment::{Deployment, History, NOTHING, with};
 use crate::support::fake_cloud::Outcome;
+use crate::support::stored::Failure;
 use crate::support::values::urn;
 
 fn add(deployment: &Deployment, pointer: &str, entry: Json) {

@@ -1,6 +1,7 @@
 //! Check: nulls, names and validation.
 
-use lifecycle::model::requests::{CheckRequest, CheckResult, Code, Failure, Settings};
+use lifecycle::model::requests::{CheckResult, Code, Settings};
+use lifecycle::requests::CheckRequest;
 use metadata::model::Type::{self, Any, Boolean, Enum, Integer, Number, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -8,6 +9,7 @@ use serde_json::{Value as Json, json};
 use crate::operations::models::*;
 use crate::operations::values::{props, urn};
 use crate::support::calls::check;
+use crate::support::stored::Failure;
 
 fn run(resource: Resource, olds: Json, news: Json) -> Result<CheckResult, Failure> {
     let request = CheckRequest {

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use lifecycle::cloud::CreateFailure;
-use lifecycle::model::requests::{Code, CreateRequest, DeleteRequest, Failure, ReadRequest};
+use lifecycle::model::requests::Code;
+use lifecycle::requests::{CreateRequest, DeleteRequest};
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
 use serde_json::{Value as Json, json};
@@ -13,6 +14,7 @@ use crate::operations::models::*;
 use crate::operations::types;
 use crate::operations::values::{props, state, urn};
 use crate::support::calls::{create, delete, read};
+use crate::support::stored::{Failure, ReadRequest};
 
 fn request(inputs: Json) -> CreateRequest {
     CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, preview: false }
@@ -116,7 +118,13 @@ async fn unserializable_inputs_are_rejected_before_any_call() {
 async fn failed_delete_reports_the_cause() {
     let cloud = FakeCloud::holding(json!({}));
     cloud.with(|script| script.delete_error = Some(service_error("ResourceConflict", "in use")));
-    let request = DeleteRequest { id: "x".to_owned(), urn: urn("thing"), timeout: None, secrets: None };
+    let request = DeleteRequest {
+        id: "x".to_owned(),
+        urn: urn("thing"),
+        state: Default::default(),
+        timeout: None,
+        secrets: None,
+    };
     match delete(types::role(), request.clone(), &cloud).await {
         Err(Failure::Refused { message, .. }) => {
             assert!(

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle::model::requests::{CheckRequest, CheckResult, Code, Failure, Settings};
+use lifecycle::model::requests::{CheckResult, Code, Settings};
 use lifecycle::model::tags::defaults::replacement_warning;
+use lifecycle::requests::CheckRequest;
 use metadata::model::Type::{self, Any, Boolean, String as Text};
 use metadata::model::{self, Tags, TagsStyle};
 use metadata::view::Resource;
@@ -12,6 +13,7 @@ use serde_json::{Value as Json, json};
 use crate::operations::models::*;
 use crate::operations::values::{props, urn};
 use crate::support::calls::check;
+use crate::support::stored::Failure;
 
 /// Runs Check with default tags `{b: 2, a: 1}`, which are merged in key order.
 fn run(resource: Resource, news: Json) -> Result<CheckResult, Failure> {

@@ -1,6 +1,7 @@
 //! Paths and change kinds in the detailed diff.
 
-use lifecycle::model::requests::{ChangeKind, DiffRequest, DiffResult};
+use lifecycle::model::requests::ChangeKind;
+use lifecycle::requests::DiffResult;
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -9,6 +10,7 @@ use crate::operations::models::*;
 use crate::operations::types;
 use crate::operations::values::{props, state, urn};
 use crate::support::calls::diff;
+use crate::support::stored::DiffRequest;
 
 /// Diffs recorded and new inputs, given the recorded `outputs`.
 pub fn difference(resource: Resource, outputs: Json, old: Json, new: Json) -> DiffResult {

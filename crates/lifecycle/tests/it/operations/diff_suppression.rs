@@ -1,6 +1,6 @@
 //! Apparent differences that Diff must not report.
 
-use lifecycle::model::requests::{ChangeKind, DiffRequest};
+use lifecycle::model::requests::ChangeKind;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -10,6 +10,7 @@ use crate::operations::models::*;
 use crate::operations::types;
 use crate::operations::values::{props, urn};
 use crate::support::calls::diff;
+use crate::support::stored::DiffRequest;
 
 #[track_caller]
 fn assert_no_diff(resource: Resource, outputs: Json, old: Json, new: Json) {

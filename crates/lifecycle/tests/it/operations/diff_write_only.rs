@@ -1,6 +1,5 @@
 //! Write-only values are unknown after an import and must not force a replacement.
 
-use lifecycle::model::requests::DiffRequest;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -9,6 +8,7 @@ use value::Map;
 use crate::operations::models::*;
 use crate::operations::values::{props, state, urn};
 use crate::support::calls::diff;
+use crate::support::stored::DiffRequest;
 
 /// A rule with a write-only listener.
 fn listener_rule() -> Resource {

@@ -1,7 +1,7 @@
 //! The next run completes a partially failed create.
 
 use lifecycle::cloud::CreateFailure;
-use lifecycle::model::requests::{CreateRequest, DiffRequest, Failure, ReadRequest, UpdateRequest};
+use lifecycle::requests::CreateRequest;
 use metadata::model::Type::{Boolean, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -10,6 +10,7 @@ use crate::operations::fake_cloud::{FakeCloud, service_error};
 use crate::operations::models::*;
 use crate::operations::values::{props, urn};
 use crate::support::calls::{self, create};
+use crate::support::stored::{DiffRequest, Failure, ReadRequest, UpdateRequest};
 
 fn creation(inputs: Json) -> CreateRequest {
     CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, preview: false }

@@ -3,9 +3,10 @@
 use std::sync::LazyLock;
 
 use lifecycle::model::place::Object;
-use lifecycle::model::requests::{CheckRequest, DiffRequest, Settings};
+use lifecycle::model::requests::Settings;
 use lifecycle::model::resource_type::ResourceType;
 use lifecycle::model::tags::TagRules;
+use lifecycle::requests::CheckRequest;
 use lifecycle::state;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
@@ -15,6 +16,7 @@ use value::Map;
 use crate::operations::models::*;
 use crate::operations::values::{props, state, urn};
 use crate::support::calls::{check, diff, patch};
+use crate::support::stored::DiffRequest;
 
 static SETTINGS: LazyLock<Settings> = LazyLock::new(|| Settings {
     ignore_tags: TagRules::new(paths(&["owner"]), paths(&["cost:"])),

@@ -1,6 +1,5 @@
 //! Import: Read without prior state.
 
-use lifecycle::model::requests::{Failure, ReadFound, ReadRequest, UpdateRequest};
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use serde_json::json;
@@ -10,6 +9,7 @@ use crate::operations::models::*;
 use crate::operations::types;
 use crate::operations::values::{props, urn};
 use crate::support::calls::{read, update};
+use crate::support::stored::{Failure, ReadFound, ReadRequest, UpdateRequest, checkpoint};
 
 fn request(id: &str) -> ReadRequest {
     ReadRequest { id: id.to_owned(), urn: urn("thing"), properties: None, inputs: None, timeout: None }
@@ -70,9 +70,9 @@ async fn write_only_inputs_are_reported_and_recorded_later() {
     };
     let outputs = update(rule, request, &cloud).await.unwrap();
     assert!(cloud.requests().is_empty());
-    assert_eq!(lifecycle::state::checkpoint::inputs(&outputs), Some(&news));
+    assert_eq!(checkpoint::inputs(&outputs), Some(&news));
     assert_eq!(outputs["listenerArn"], "arn:x".into());
-    assert!(!lifecycle::state::checkpoint::is_imported(&outputs));
+    assert!(!outputs.contains_key("__imported"));
 }
 
 #[tokio::test]

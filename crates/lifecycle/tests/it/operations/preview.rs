@@ -1,6 +1,6 @@
 //! Outputs in previews.
 
-use lifecycle::model::requests::{CreateRequest, DiffRequest, UpdateRequest};
+use lifecycle::requests::CreateRequest;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -11,6 +11,7 @@ use crate::operations::models::*;
 use crate::operations::types;
 use crate::operations::values::{props, state, urn};
 use crate::support::calls::{create, diff, update};
+use crate::support::stored::{DiffRequest, UpdateRequest};
 
 async fn created(resource: Resource, inputs: Json) -> Map {
     let request = CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, preview: true };

@@ -8,13 +8,11 @@ use futures_util::FutureExt as _;
 use lifecycle::cloud::CloudControl;
 use lifecycle::diagnostics::commands::ProviderFlags;
 use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::{
-    CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure,
-    ReadRequest, ReadResult, Settings, UpdateRequest, UpdateResult,
-};
+use lifecycle::model::requests::{CheckResult, Settings};
 use lifecycle::model::resource_type::ResourceType;
 use lifecycle::model::shared_lists::SharedList;
-use lifecycle::records::Records;
+use lifecycle::records::{Namesake, Records};
+use lifecycle::requests::{self, CheckRequest, CreateRequest, DeleteRequest, DiffResult};
 use lifecycle::step::Steps;
 use lifecycle::{Absence, Lifecycle, SchemaSource};
 use metadata::view::{Properties, Resource, Type};
@@ -22,6 +20,7 @@ use serde_json::{Map as JsonMap, Value as Json, json};
 use value::Map;
 
 use super::fake_cloud::FakeCloud;
+use super::stored::{CreateResult, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest, decode, encode};
 use super::values::urn;
 
 thread_local! {
@@ -40,6 +39,18 @@ struct TestRun(Steps);
 impl Records for TestRun {
     fn steps(&self) -> &Steps {
         &self.0
+    }
+
+    fn planned_id(&self, _: &value::Urn) -> Option<String> {
+        None
+    }
+
+    fn is_replaced(&self, _: &value::Urn, _: &str) -> bool {
+        false
+    }
+
+    fn namesake(&self, _: Resource, _: &Map) -> Option<Namesake> {
+        None
     }
 
     fn flags(&self) -> ProviderFlags {
@@ -131,7 +142,7 @@ pub fn check(
     mut request: CheckRequest,
     settings: &Settings,
 ) -> Result<CheckResult, Failure> {
-    of(ty).check(&mut request, settings, None)
+    Ok(of(ty).check(&mut request, settings, None)?)
 }
 
 /// Check with a schema of the test's own, in a region that may lack the type.
@@ -146,7 +157,8 @@ pub fn check_against(
 }
 
 pub fn diff(ty: impl Into<ResourceType>, request: &DiffRequest) -> DiffResult {
-    of(ty).diff(request)
+    let DiffRequest { id, urn, olds, news, old_inputs, ignore_changes } = request.clone();
+    of(ty).diff(&requests::DiffRequest { id, urn, state: decode(olds), news, old_inputs, ignore_changes })
 }
 
 pub async fn create(
@@ -154,23 +166,30 @@ pub async fn create(
     request: CreateRequest,
     cloud: &impl CloudControl,
 ) -> Result<CreateResult, Failure> {
-    of(ty).create(request, cloud).await
+    let created = of(ty).create(request, cloud).await?;
+    Ok(CreateResult { id: created.id, properties: encode(created.state) })
 }
 
 pub async fn read(
     ty: impl Into<ResourceType>,
     request: ReadRequest,
     cloud: &impl CloudControl,
-) -> Result<ReadResult, Failure> {
-    of(ty).read(request, cloud).await
+) -> Result<Option<ReadFound>, Failure> {
+    let ReadRequest { id, urn, properties, inputs, timeout } = request;
+    let request = requests::ReadRequest { id, urn, state: decode(properties.unwrap_or_default()), inputs, timeout };
+    let found = of(ty).read(request, cloud).await?;
+    Ok(found.map(|found| ReadFound { id: found.id, properties: encode(found.state), inputs: found.inputs }))
 }
 
 pub async fn update(
     ty: impl Into<ResourceType>,
     request: UpdateRequest,
     cloud: &impl CloudControl,
-) -> Result<UpdateResult, Failure> {
-    of(ty).update(request, cloud).await
+) -> Result<Map, Failure> {
+    let UpdateRequest { id, urn, olds, news, old_inputs, ignore_changes, timeout, preview } = request;
+    let request =
+        requests::UpdateRequest { id, urn, state: decode(olds), news, old_inputs, ignore_changes, timeout, preview };
+    Ok(encode(of(ty).update(request, cloud).await?))
 }
 
 pub async fn delete(
@@ -178,7 +197,7 @@ pub async fn delete(
     request: DeleteRequest,
     cloud: &impl CloudControl,
 ) -> Result<(), Failure> {
-    of(ty).delete(request, &Map::new(), cloud).await.map_err(|failed| failed.failure)
+    of(ty).delete(request, cloud).await.map_err(|failed| failed.failure.into())
 }
 
 /// The operations that an update from `old` to `new` sends, on a state that has only the Go provider's keys.
@@ -202,5 +221,5 @@ pub fn patch(ty: impl Into<ResourceType>, old: &Map, new: &Map, model: &Json) ->
 pub fn stored_outputs(resource_type: impl Into<ResourceType>, model: &Json, inputs: &Map) -> Map {
     let resource_type = resource_type.into();
     let live = lifecycle::model::convert::from_cfn(model, resource_type.properties()).unwrap();
-    lifecycle::state::outputs(resource_type, live, inputs.clone())
+    encode(lifecycle::state::of_read(resource_type, live, inputs.clone()))
 }

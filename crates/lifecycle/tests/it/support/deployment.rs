@@ -6,14 +6,14 @@
 use std::ops::{Deref, DerefMut};
 use std::sync::MutexGuard;
 
-use lifecycle::model::requests::Settings;
-use lifecycle::model::requests::{CheckResult, DiffResult, Failure};
-use lifecycle::state::checkpoint;
+use lifecycle::model::requests::{CheckResult, Settings};
+use lifecycle::requests::DiffResult;
 use serde_json::{Value as Json, json};
 use value::Map;
 
 use super::fake_cloud::{FakeCloud, Outcome, Script, service_error};
 use super::record::{Record, assert_outcome};
+use super::stored::{Failure, checkpoint};
 use super::values::{props, urn};
 
 pub const NOTHING: [&str; 0] = [];

@@ -9,4 +9,5 @@ pub mod random;
 pub mod record;
 pub mod rng;
 pub mod samples;
+pub mod stored;
 pub mod values;

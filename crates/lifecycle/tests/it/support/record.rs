@@ -1,14 +1,13 @@
 //! Drives one resource through its lifecycle, and stores what the engine stores.
 
-use lifecycle::model::requests::{
-    CheckRequest, CheckResult, CreateRequest, DiffRequest, DiffResult, Failure, ReadRequest, Settings, UpdateRequest,
-};
+use lifecycle::model::requests::{CheckResult, Settings};
 use lifecycle::model::resource_type::ResourceType;
-use lifecycle::state::checkpoint;
+use lifecycle::requests::{CheckRequest, CreateRequest, DiffResult};
 use value::{Map, Urn};
 
 use super::calls;
 use super::fake_cloud::FakeCloud;
+use super::stored::{DiffRequest, Failure, ReadRequest, UpdateRequest, checkpoint};
 
 /// The engine's state record of a resource. A call that fails with partial state stores it and returns the failure.
 #[derive(Clone)]

@@ -3,6 +3,8 @@
 use serde_json::Value as Json;
 use value::{Map, Unknown, Urn, Value};
 
+use super::stored::checkpoint;
+
 pub fn val(json: Json) -> Value {
     match json {
         Json::String(text) if text == "$unknown" => Unknown::String.into(),
@@ -25,7 +27,7 @@ pub fn props(json: Json) -> Map {
 /// Recorded outputs with a checkpoint.
 pub fn state(outputs: Json, inputs: Json) -> Map {
     let mut state = props(outputs);
-    lifecycle::state::checkpoint::put(&mut state, props(inputs));
+    checkpoint::put(&mut state, props(inputs));
     state
 }
 

@@ -18,9 +18,8 @@
 use std::collections::BTreeMap;
 
 use aws::services::ObjectLocation;
-use lifecycle::model::requests::Failure;
-use lifecycle::state::checkpoint;
-use lifecycle::state_keys::{REPLACED, UNFINISHED};
+use lifecycle::requests::Failure;
+use lifecycle::state::entry::{Placement, REPLACED, StateEntry, UNFINISHED, without_envelopes};
 use value::{Map, Unknown, Value};
 
 use crate::resources::inputs::{field, recorded};
@@ -87,8 +86,8 @@ pub(super) struct Physical {
 
 impl State {
     /// Parses stored outputs. The Pulumi id cannot change, so it is only the first physical id.
-    pub(super) fn parse(pulumi_id: &str, stored: &Map, engine_inputs: Option<&Map>) -> Result<Self, Failure> {
-        let inputs = recorded(stored, engine_inputs)?;
+    pub(super) fn parse(pulumi_id: &str, entry: &StateEntry, engine_inputs: Option<&Map>) -> Result<Self, Failure> {
+        let (inputs, stored) = (recorded(entry, engine_inputs)?, &entry.outputs);
         let unfinished = object(stored.get(UNFINISHED));
         let part = |name| unfinished.and_then(|unfinished| unfinished.get(name));
         let physical_id = field(stored, PHYSICAL_ID).filter(|id| text(Some(id)).is_some());
@@ -121,10 +120,8 @@ impl State {
         Ok(state)
     }
 
-    /// Returns the outputs to store.
-    pub(super) fn to_map(&self) -> Map {
+    pub(super) fn to_entry(&self) -> StateEntry {
         let mut stored = outputs(&self.inputs, self.physical_id.clone(), self.data.clone(), self.no_echo.clone());
-        checkpoint::put(&mut stored, self.inputs.clone());
         if let Some(request_id) = &self.create_request {
             stored.insert(CREATE_REQUEST.to_owned(), request_id.as_str().into());
         }
@@ -155,7 +152,7 @@ impl State {
                 stored.insert(key.to_owned(), Value::secret(content));
             }
         }
-        stored
+        StateEntry::new(stored, Some(self.inputs.clone()))
     }
 
     pub(super) fn inputs(&self) -> &Map {
@@ -211,10 +208,15 @@ impl Request {
     }
 }
 
+/// All values of an entry, with only the marks of real secrets.
+pub(super) fn values(entry: &StateEntry) -> Map {
+    without_envelopes(entry.clone().encode(Placement::default()))
+}
+
 /// Returns the outputs of an event that is not sent yet.
-pub(super) fn preview(inputs: &Map) -> Map {
+pub(super) fn preview(inputs: &Map) -> StateEntry {
     let unknown = || Value::from(Unknown::String);
-    outputs(inputs, unknown(), unknown(), unknown())
+    StateEntry::new(outputs(inputs, unknown(), unknown(), unknown()), None)
 }
 
 fn outputs(inputs: &Map, physical_id: Value, data: Value, no_echo: Value) -> Map {

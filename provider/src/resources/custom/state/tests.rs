@@ -50,7 +50,7 @@ fn run(history: &str) -> State {
                 state
             }
         };
-        assert_eq!(State::parse("first", &next.to_map(), None).unwrap(), next, "{history}");
+        assert_eq!(State::parse("first", &next.to_entry(), None).unwrap(), next, "{history}");
         state = Some(next);
     }
     state.unwrap()
@@ -151,23 +151,23 @@ fn state_of_earlier_releases_and_the_go_provider_opens() {
         (vec![(PHYSICAL_ID, "w".into()), ("__replaced", replaced)], "w:A v:A"),
         (vec![("__replaced", 1.0.into()), ("__unfinished", map(json!({"unanswered": [{}]})).into())], "first:A"),
     ] {
-        let mut stored: Map = extra.into_iter().map(|(key, value)| (key.to_owned(), value)).collect();
+        let mut stored = StateEntry::new(extra.into_iter().map(|(key, value)| (key.to_owned(), value)).collect(), None);
         assert!(State::parse("first", &stored, None).is_err());
         assert_eq!(summary(&State::parse("first", &stored, Some(&inputs("A"))).unwrap()), expected);
-        checkpoint::put(&mut stored, inputs("A"));
+        stored.inputs = Some(inputs("A"));
         assert_eq!(summary(&State::parse("first", &stored, Some(&inputs("B"))).unwrap()), expected);
     }
 }
 
 #[test]
 fn stored_inputs_and_ids_stay_secret() {
-    let stored = run("A SUCCESS id-password-A, B SUCCESS id-password-B, C FAILED id-password-C, D").to_map();
-    for (key, value) in &stored {
+    let stored = run("A SUCCESS id-password-A, B SUCCESS id-password-B, C FAILED id-password-C, D").to_entry();
+    for (key, value) in &stored.clone().encode(Placement::default()) {
         assert!(
             value.is_secret() || !value.any(&|part| part.as_str().is_some_and(|s| s.contains("password"))),
             "{key}"
         );
     }
     let message = "r3 of A: password-A password-B password-C password-D".to_owned();
-    assert_eq!(Secrets::of([&stored]).hide(message), "r3 of A: [secret] [secret] [secret] [secret]");
+    assert_eq!(Secrets::of([&values(&stored)]).hide(message), "r3 of A: [secret] [secret] [secret] [secret]");
 }

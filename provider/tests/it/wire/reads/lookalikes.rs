@@ -2,11 +2,12 @@
 
 use lifecycle::cloud::receipt::RecordedCreate;
 use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation};
-use lifecycle::model::requests::{Code, Failure, ReadRequest, UpdateRequest};
+use lifecycle::model::requests::Code;
 use lifecycle::state::outline::Outline;
 use serde_json::{Value as Json, json};
 
 use crate::support::calls;
+use crate::support::stored::{Failure, ReadRequest, UpdateRequest};
 use crate::support::values::{props, state};
 use crate::wire::ownership::HOUR;
 use crate::wire::script::{Harness, URN, operation};

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use lifecycle::cloud::receipt::RecordedCreate;
 use lifecycle::cloud::{CloudControl as _, Operation};
-use lifecycle::model::requests::CreateRequest;
+use lifecycle::requests::CreateRequest;
 use lifecycle::state::outline::Outline;
 use serde_json::json;
 

@@ -1,6 +1,5 @@
 //! The models that update handlers get, for real types with their schemas.
 
-use lifecycle::model::requests::DiffRequest;
 use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
@@ -14,6 +13,7 @@ use tonic::Request;
 use super::server::{Reply, Server};
 use super::service::configure;
 use crate::support::calls;
+use crate::support::stored::DiffRequest;
 use crate::support::values::{props, state, urn};
 
 mod advice;
@@ -76,7 +76,7 @@ impl Edit {
 
     /// The model that the handler gets.
     async fn model(&self) -> Json {
-        lifecycle::change::patch::verify::applied(&self.live, self.patch().await.as_array().unwrap()).unwrap()
+        lifecycle::change::patch::verify::patched(&self.live, &self.patch().await).unwrap()
     }
 
     /// The next step after the handler has failed, or an empty string.

@@ -5,7 +5,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use anyhow::{Context as _, Result, bail, ensure};
-use lifecycle::change::patch::verify::applied;
+use lifecycle::change::patch::verify::patched;
 use serde_json::{Value as Json, json};
 
 use super::Case;
@@ -83,8 +83,8 @@ impl Resource {
             }
             "UpdateResource" | "GetResource" if self.model.is_null() => Ok(None),
             "UpdateResource" => {
-                let patch: Vec<Json> = serde_json::from_str(document(request, "PatchDocument")?)?;
-                let model = applied(&self.model, &patch)?;
+                let patch: Json = serde_json::from_str(document(request, "PatchDocument")?)?;
+                let model = patched(&self.model, &patch).context("the patch does not apply")?;
                 self.store(model);
                 Ok(Some(self.success("UPDATE", request)))
             }

@@ -12,6 +12,7 @@ use value::{Map, Value};
 
 use crate::change::patch::Update;
 use crate::change::patch::document::Patch;
+use crate::change::patch::operation::Operation;
 use crate::change::patch::prune::repair;
 use crate::change::patch::verify::{self, PatchError};
 use crate::inputs::validate::Schema;
@@ -85,7 +86,7 @@ impl<'a> Carried<'a> {
         let mut operations = patch.operations().to_vec();
         let desired = verify::applied(&self.model, &operations)?;
         operations.retain(|operation| {
-            let path = format!("{}/", operation["path"].as_str().unwrap_or_default());
+            let path = format!("{}/", operation.path());
             !self.lists.iter().any(|foreign| path.starts_with(&format!("{}/", foreign.pointer)))
         });
 
@@ -131,12 +132,12 @@ fn nested(pointer: &str, value: Json) -> Json {
 }
 
 /// The operation that sets a path, at its first missing ancestor if it has one.
-fn set(model: &Json, pointer: &str, value: Json) -> Json {
+fn set(model: &Json, pointer: &str, value: Json) -> Operation {
     match pointer.rsplit_once('/') {
-        _ if model.pointer(pointer).is_some() => json!({ "op": "replace", "path": pointer, "value": value }),
+        _ if model.pointer(pointer).is_some() => Operation::Replace { path: pointer.to_owned(), value },
         Some((parent, name)) if !model.pointer(parent).is_some_and(Json::is_object) => {
             set(model, parent, json!({ name: value }))
         }
-        _ => json!({ "op": "add", "path": pointer, "value": value }),
+        _ => Operation::Add { path: pointer.to_owned(), value },
     }
 }

@@ -2,12 +2,12 @@
 //!
 //! Programs are written as models here, so that each can be compared with what the handler gets.
 
-use lifecycle::model::requests::Failure;
 use serde_json::{Value as Json, json};
 
 use super::{json_of, outputs, resource};
 use crate::support::deployment::{Deployment, History, with};
 use crate::support::handler::without;
+use crate::support::stored::Failure;
 
 mod copies;
 mod documents;

@@ -3,6 +3,7 @@
 use serde_json::{Value as Json, json};
 
 use super::{ACTIONS, ENDPOINTS, HISTORIES, History, RULES, assert_has, marker_rule, rule, with};
+use crate::support::stored::checkpoint;
 
 fn endpoint(id: &str, weight: u32) -> Json {
     json!({"EndpointId": id, "Weight": weight, "AttachmentArn": format!("attachment-{id}")})
@@ -149,7 +150,7 @@ async fn a_refresh_gives_a_write_only_value_only_to_its_own_entry() {
         scene.by_hand(json!([{"Id": id, "Status": "Disabled"}]));
         scene.deployment.refresh().await;
 
-        let inputs = super::json_of(lifecycle::state::checkpoint::inputs(&scene.deployment.state).unwrap().clone());
+        let inputs = super::json_of(checkpoint::inputs(&scene.deployment.state).unwrap().clone());
         assert_eq!(inputs.to_string().contains("expiredObjectDeleteMarker"), is_kept, "{inputs}");
     }
 }

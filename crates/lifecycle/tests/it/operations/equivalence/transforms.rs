@@ -1,6 +1,5 @@
 //! Property transforms.
 
-use lifecycle::model::requests::{ReadRequest, UpdateRequest};
 use metadata::model::EqualityHint;
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
@@ -12,6 +11,7 @@ use crate::operations::models::*;
 use crate::operations::refresh::refreshed;
 use crate::operations::values::{props, state, urn};
 use crate::support::calls;
+use crate::support::stored::{ReadRequest, UpdateRequest};
 
 /// A type with simple, alternative, pattern, constant, sibling-dependent and unparsable transforms.
 fn cluster() -> Resource {

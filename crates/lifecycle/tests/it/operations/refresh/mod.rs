@@ -1,6 +1,5 @@
 //! Refresh updates only the inputs that the program manages, and only for significant differences.
 
-use lifecycle::model::requests::{DiffRequest, ReadFound, ReadRequest};
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -11,6 +10,7 @@ use crate::operations::models::*;
 use crate::operations::types;
 use crate::operations::values::{props, state, urn};
 use crate::support::calls::{diff, read};
+use crate::support::stored::{DiffRequest, ReadFound, ReadRequest, checkpoint};
 
 mod nested;
 mod undeclared;
@@ -31,7 +31,7 @@ pub async fn refreshed(resource: Resource, properties: Map, live: Json) -> ReadF
 pub async fn check(resource: Resource, outputs: Json, inputs: Json, live: Json, expected: Json) {
     let found = refreshed(resource, state(outputs, inputs.clone()), live.clone()).await;
     assert_eq!(found.inputs, props(expected.clone()), "inputs {inputs} live {live}");
-    assert_eq!(lifecycle::state::checkpoint::inputs(&found.properties), Some(&found.inputs));
+    assert_eq!(checkpoint::inputs(&found.properties), Some(&found.inputs));
     let again = refreshed(resource, found.properties.clone(), live).await;
     assert_eq!(again, found, "a second refresh");
     // The engine displays drift by diffing the refreshed inputs against the previous ones.

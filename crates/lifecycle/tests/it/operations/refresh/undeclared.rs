@@ -1,6 +1,5 @@
 //! A refresh keeps the stored inputs that only a provider with newer schemas declares.
 
-use lifecycle::state::checkpoint;
 use metadata::model::Type::{self, Integer, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -9,6 +8,7 @@ use crate::operations::fake_cloud::FakeCloud;
 use crate::operations::models::*;
 use crate::operations::values::{props, state, urn, val};
 use crate::support::record::Record;
+use crate::support::stored::checkpoint;
 
 /// The newer type also has `glow`, at every depth, and `seed`, which is write-only and create-only.
 fn lantern(is_newer: bool) -> Resource {

@@ -2,7 +2,8 @@
 
 use lifecycle::Absence;
 use lifecycle::inputs::validate::{Schema, Schemas};
-use lifecycle::model::requests::{CheckRequest, Settings};
+use lifecycle::model::requests::Settings;
+use lifecycle::requests::CheckRequest;
 use serde_json::json;
 
 use super::{thing, warned};

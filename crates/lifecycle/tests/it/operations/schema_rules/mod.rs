@@ -1,7 +1,8 @@
 //! Validation of each JSON Schema keyword.
 
 use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::{CheckRequest, Settings};
+use lifecycle::model::requests::Settings;
+use lifecycle::requests::CheckRequest;
 use metadata::model::Type::{self, Any, Boolean, Number, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};

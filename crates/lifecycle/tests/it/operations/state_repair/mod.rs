@@ -1,7 +1,5 @@
 //! Legacy and corrupt states are repaired without changing the resource.
 
-use lifecycle::model::requests::{DiffRequest, ReadRequest, UpdateRequest};
-use lifecycle::state_keys::{IMPORTED, INPUTS};
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -11,6 +9,7 @@ use crate::operations::fake_cloud::FakeCloud;
 use crate::operations::models::*;
 use crate::operations::values::{props, state, urn};
 use crate::support::calls::{diff, read, update};
+use crate::support::stored::{DiffRequest, ReadRequest, UpdateRequest, checkpoint};
 
 mod names;
 
@@ -115,7 +114,7 @@ async fn assert_repaired(about: &str, damaged: Map, recorded: Option<Map>) {
     repaired.remove("deletionProtection");
     assert_eq!(repaired, props(inputs()), "{about}");
     let mut expected = state(outputs(), inputs());
-    expected.insert(INPUTS.to_owned(), Value::secret(found.inputs.clone()));
+    expected.insert("__inputs".to_owned(), Value::secret(found.inputs.clone()));
     assert_eq!(found.properties, expected, "{about}");
 
     let request = UpdateRequest {
@@ -146,8 +145,8 @@ async fn legacy_states_are_repaired() {
     deep.insert("env".to_owned(), Value::object([("TOKEN", layers("t".into(), 4))]));
     let mut deep_inputs = props(inputs());
     deep_inputs.insert("env".to_owned(), Value::object([("TOKEN", layers("t".into(), 4))]));
-    deep.insert(INPUTS.to_owned(), layers(deep_inputs.into(), 4));
-    lifecycle::state::checkpoint::collapse_secrets_in(&mut deep);
+    deep.insert("__inputs".to_owned(), layers(deep_inputs.into(), 4));
+    lifecycle::state::stored::canonical::collapse_secrets_in(&mut deep);
     assert_repaired("layers of secrecy", deep, None).await;
 
     assert_repaired(
@@ -209,20 +208,20 @@ async fn legacy_states_are_repaired() {
             inputs["port"] = json!(text);
         });
         assert_repaired("a stringified number on both sides", recorded.clone(), None).await;
-        let inputs = lifecycle::state::checkpoint::inputs(&recorded).cloned();
+        let inputs = checkpoint::inputs(&recorded).cloned();
         let mut bare = recorded;
-        bare.remove(INPUTS);
+        bare.remove("__inputs");
         assert_repaired("a stringified number that the engine has", bare, inputs).await;
     }
     assert_repaired("polluted by a default", edited(&|_, inputs| inputs["deletionProtection"] = json!(false)), None)
         .await;
 
     let mut bare = edited(&|_, _| {});
-    bare.insert(INPUTS.to_owned(), props(inputs()).into());
+    bare.insert("__inputs".to_owned(), props(inputs()).into());
     assert_repaired("a bare checkpoint", bare, None).await;
     for absent in [None, Some(Value::Null), Some(Value::secret(Value::Null)), Some("text".into())] {
         let mut without = props(outputs());
-        without.extend(absent.map(|absent| (INPUTS.to_owned(), absent)));
+        without.extend(absent.map(|absent| ("__inputs".to_owned(), absent)));
         assert_repaired("no checkpoint", without, Some(props(inputs()))).await;
     }
 }
@@ -246,7 +245,7 @@ fn ignored_changes_apply_without_recorded_inputs() {
 #[tokio::test]
 async fn import_marker_is_preserved() {
     let mut imported = state(outputs(), inputs());
-    imported.insert(IMPORTED.to_owned(), true.into());
+    imported.insert("__imported".to_owned(), true.into());
     let request = ReadRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),
@@ -255,5 +254,5 @@ async fn import_marker_is_preserved() {
         timeout: None,
     };
     let found = read(database(), request, &FakeCloud::holding(model())).await.unwrap().unwrap();
-    assert_eq!(found.properties.get(IMPORTED), Some(&true.into()));
+    assert_eq!(found.properties.get("__imported"), Some(&true.into()));
 }

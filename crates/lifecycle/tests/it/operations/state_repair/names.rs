@@ -1,7 +1,8 @@
 //! State properties that are not in the schema.
 
 use lifecycle::model::place::Object;
-use lifecycle::state::checkpoint::{canonical, canonical_inputs};
+use lifecycle::state::entry::StateEntry;
+use lifecycle::state::stored::{StoredState, canonical};
 use metadata::model::Type::{self, Any, String as Text};
 use serde_json::{Value as Json, json};
 use value::Value;
@@ -10,11 +11,15 @@ use super::{database, inputs};
 use crate::operations::models::*;
 use crate::operations::values::{props, val};
 
+fn normalized(resource: metadata::view::Resource, outputs: &value::Map) -> value::Map {
+    StoredState::of(resource.into(), StateEntry::new(outputs.clone(), None), None).outputs
+}
+
 #[test]
 fn name_case_is_corrected_from_the_schema() {
     let check = |recorded: Json, expected: Json| {
         let (recorded, expected) = (props(recorded), props(expected));
-        assert_eq!(*canonical(&recorded, Object::of(database())), expected);
+        assert_eq!(normalized(database(), &recorded), expected);
     };
     check(json!({ "DBInstanceIdentifier": "a" }), json!({ "dbInstanceIdentifier": "a" }));
     // The correct name is already present.
@@ -33,7 +38,7 @@ fn name_case_is_corrected_from_the_schema() {
     // Secret values are unchanged, including their nulls.
     check(json!({ "users": { "$secret": [null] } }), json!({ "users": { "$secret": [null] } }));
     check(json!({ "users": [null] }), json!({ "users": [] }));
-    assert!(matches!(canonical(&props(inputs()), Object::of(database())), std::borrow::Cow::Borrowed(_)));
+    assert!(matches!(canonical::inputs(&props(inputs()), Object::of(database())), std::borrow::Cow::Borrowed(_)));
     assert_eq!(val(json!({ "$secret": 1 })), Value::secret(1));
 }
 
@@ -47,7 +52,7 @@ fn inputs_missing_from_the_schema_are_dropped() {
     });
     let check = |recorded: Json, expected: Json| {
         let (recorded, expected) = (props(recorded), props(expected));
-        assert_eq!(*canonical_inputs(&recorded, Object::of(either)), expected);
+        assert_eq!(*canonical::inputs(&recorded, Object::of(either)), expected);
     };
     check(
         json!({ "gone": 1, "free": { "gone": null }, "env": { "A": null } }),
@@ -58,5 +63,5 @@ fn inputs_missing_from_the_schema_are_dropped() {
     check(json!({ "either": { "a": "1", "B": "1" } }), json!({ "either": { "a": "1", "B": "1" } }));
     // Outputs keep unknown properties.
     let outputs = props(json!({ "surprise": 1, "env": { "A": null } }));
-    assert_eq!(*canonical(&outputs, Object::of(either)), outputs);
+    assert_eq!(normalized(either, &outputs), outputs);
 }

@@ -1,8 +1,6 @@
 //! State and recovery after failed or interrupted updates.
 
 use lifecycle::cloud::{CloudError, CloudErrorKind};
-use lifecycle::model::requests::{DiffRequest, Failure, ReadRequest};
-use lifecycle::state::checkpoint;
 use metadata::model::Type::{Any, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -14,6 +12,7 @@ use crate::operations::models::*;
 use crate::operations::types;
 use crate::operations::values::{props, state, urn, val};
 use crate::support::calls::{self, update};
+use crate::support::stored::{DiffRequest, Failure, ReadRequest, checkpoint};
 
 #[tokio::test]
 async fn failed_update_keeps_old_state_or_returns_partial_state() {
@@ -188,10 +187,10 @@ async fn interrupted_update_converges_on_retry_or_revert() {
 #[tokio::test]
 async fn failed_update_keeps_the_import_marker() {
     let mut imported = state(json!({ "size": "1" }), json!({ "size": "1" }));
-    imported.insert(lifecycle::state_keys::IMPORTED.to_owned(), true.into());
+    imported.insert("__imported".to_owned(), true.into());
     let cloud = FakeCloud::holding(json!({ "Size": "1" }));
     match run_interrupted(&cloud, false, imported, json!({ "size": "2" })).await {
-        Failure::InitFailed { properties, .. } => assert!(checkpoint::is_imported(&properties)),
+        Failure::InitFailed { properties, .. } => assert!(properties.contains_key("__imported")),
         other => panic!("{other:?}"),
     }
 }

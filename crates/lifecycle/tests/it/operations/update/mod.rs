@@ -1,6 +1,6 @@
 //! Update against a fake cloud.
 
-use lifecycle::model::requests::{Code, Failure, UpdateRequest};
+use lifecycle::model::requests::Code;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -11,6 +11,7 @@ use crate::operations::models::*;
 use crate::operations::types;
 use crate::operations::values::{props, state, urn};
 use crate::support::calls::update;
+use crate::support::stored::{Failure, UpdateRequest};
 
 mod interrupted;
 
