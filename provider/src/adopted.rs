@@ -6,15 +6,16 @@
 
 use aws::clock;
 use lifecycle::SchemaSource;
-use lifecycle::model::existence;
-use lifecycle::model::place::{Object, Place};
-use lifecycle::state::entry::{ImportMark, InputMarks, Placement, StateEntry, Takeover};
-use lifecycle::state::first_program::{self, AssumedPaths};
-use lifecycle::state::stored::StoredState;
+use lifecycle::model::{Object, Place, existence};
+use lifecycle::state::{
+    AssumedPaths, ImportMark, InputMarks, Placement, StateEntry, StoredState, Takeover, omit_secrets,
+};
 use metadata::view::Resource;
 use value::{Map, Value};
 
 use crate::resources::custom;
+
+pub use custom::guard::ADOPTION_GUARD;
 
 /// An adopted resource.
 pub struct Adopted {
@@ -63,7 +64,7 @@ impl Adopted {
     /// The engine copies an ignored input into the program's, so those properties stay whole.
     #[must_use]
     pub fn without_secret_inputs(mut self, is_ignored: impl Fn(&str) -> bool) -> Self {
-        if !first_program::omit_secrets(&mut self.inputs, is_ignored).is_empty() {
+        if !omit_secrets(&mut self.inputs, is_ignored).is_empty() {
             self.mark = ImportMark::WithoutSecrets;
         }
         self

@@ -3,9 +3,8 @@
 use std::sync::LazyLock;
 
 use cfn::bundle::Bundle;
-use lifecycle::diagnostics::regions;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
+use lifecycle::diagnostics::not_offered;
+use lifecycle::{Code, Failure};
 use lowering::source::semantics::Semantics;
 use metadata::view::Resource;
 
@@ -70,7 +69,7 @@ impl Catalog {
         if let Failure::Refused { code: Code::Unimplemented, message } = &mut failure
             && let Some(offered_in) = self.alternative_regions(resource, Some(region))
         {
-            message.extend(["\n  note: ", &regions::not_offered(resource.cfn_type(), region, &offered_in)]);
+            message.extend(["\n  note: ", &not_offered(resource.cfn_type(), region, &offered_in)]);
         }
         failure
     }

@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 use std::sync::OnceLock;
 
-use lifecycle::diagnostics::commands;
+use lifecycle::diagnostics::set_executable;
 use protocol::engine::EngineClient;
 use protocol::plugin::{self, GrpcService, Plugin};
 use protocol::schema::WithSchema;
@@ -25,7 +25,7 @@ static RUN: OnceLock<(InFlight, Option<String>)> = OnceLock::new();
 
 fn main() -> ExitCode {
     let home = std::env::home_dir().filter(|_| cfg!(unix));
-    commands::set_executable(&std::env::current_exe().unwrap_or_default(), home.as_deref());
+    set_executable(&std::env::current_exe().unwrap_or_default(), home.as_deref());
     if std::env::args_os().nth(1).is_some_and(|argument| cli::is_command(&argument)) {
         return cli::run(Catalog::built_in());
     }

@@ -1,8 +1,8 @@
 //! The reads with which the converter discovers an account. The items are `pub` only for the converter.
 
+use lifecycle::Failure;
 use lifecycle::cloud::CloudErrorKind;
 use lifecycle::model::row_paths::RULE_BUS;
-use lifecycle::requests::Failure;
 use serde_json::{Map as JsonMap, Value as Json};
 
 use super::cloud_control::api::{Api as _, RequestError};

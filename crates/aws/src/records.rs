@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use lifecycle::diagnostics::commands::ProviderFlags;
-use lifecycle::step::Steps;
+use lifecycle::Steps;
+use lifecycle::diagnostics::ProviderFlags;
 
 use super::journal::{Journal, Place};
 use crate::clock::Clock;

@@ -2,7 +2,8 @@
 //!
 //! [`Lifecycle`] is the entry, and [`cloud::CloudControl`] the exit. This crate opens no file and no connection.
 //!
-//! A module may import only modules that are listed before it.
+//! A module may import only modules that are listed before it. Other crates see only what this file and each module's
+//! `mod.rs` export.
 //!
 //! | modules | purpose |
 //! |---|---|
@@ -28,11 +29,22 @@ pub mod compare;
 pub mod diagnostics;
 pub mod inputs;
 pub mod model;
-pub mod operations;
-pub mod panics;
-pub mod records;
-pub mod requests;
+mod operations;
+mod panics;
+mod records;
+mod requests;
 pub mod state;
-pub mod step;
+mod step;
 
-pub use operations::{Absence, FailedDelete, Lifecycle, SchemaSource};
+pub use model::requests::{
+    AutoNamingSettings, ChangeKind, CheckFailure, CheckResult, Code, EngineNaming, EngineNamingMode, FailureKind,
+    Settings,
+};
+pub use operations::{Absence, FailedDelete, Lifecycle, MAY_NEED_REPLACEMENT, SchemaSource, advice, unconvertible};
+pub use panics::is_caught as is_panic_caught;
+pub use records::{Namesake, Records};
+pub use requests::{
+    CheckRequest, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest,
+    ReadResult, UpdateRequest,
+};
+pub use step::{DiffKind, Steps};

@@ -1,7 +1,6 @@
 //! Describes a mismatch, with the commands of both ways out of it.
 
-use lifecycle::diagnostics::commands::{Argument, Pulumi};
-use lifecycle::diagnostics::manual::Topic;
+use lifecycle::diagnostics::{Argument, Pulumi, Topic};
 
 use super::{ACCOUNT_LISTS, ALLOWED, Difference, Mismatch, PROFILE, REGION, ROLES, SOURCES};
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result};
-use lifecycle::diagnostics::hints::shell_quote;
+use lifecycle::diagnostics::shell_quote;
 
 use super::variable;
 

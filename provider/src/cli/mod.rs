@@ -32,7 +32,7 @@ mod state;
 mod switch;
 
 /// The name by which the engine finds the plugin.
-pub const PROGRAM: &str = lifecycle::diagnostics::manual::PROGRAM;
+pub const PROGRAM: &str = lifecycle::diagnostics::PROGRAM;
 
 /// A Pulumi provider for AWS, written in Rust, that replaces the Go provider behind the aws-native SDKs.
 ///

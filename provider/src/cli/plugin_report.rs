@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::{Result, ensure};
-use lifecycle::diagnostics::commands;
+use lifecycle::diagnostics::own_command;
 use semver::Version;
 
 use super::plugin_cache::{is_running_build, is_this_provider};
@@ -79,8 +79,8 @@ fn describe(Plugin { origin, binary, version }: &Plugin, project: Option<&Projec
     let copy = project.and_then(Project::declared_version).map(|version| project_install::folder(&version));
     let is_copy = binary.parent().zip(copy).is_some_and(|(folder, copy)| folder.ends_with(copy));
     let step = match (origin, version) {
-        (Origin::Cache, Some(version)) => format!("run `{}`", commands::own(&format!("install --as {version}"))),
-        _ if is_copy => format!("run `{}`", commands::own("install --project")),
+        (Origin::Cache, Some(version)) => format!("run `{}`", own_command(&format!("install --as {version}"))),
+        _ if is_copy => format!("run `{}`", own_command("install --project")),
         _ => "copy this binary over that file".to_owned(),
     };
     Ok(format!("this provider, from {from} ({}){}", binary.display(), other_build(binary, &step)))

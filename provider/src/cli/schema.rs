@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 use std::io::Write;
 
 use anyhow::{Context, Result, bail};
-use lifecycle::diagnostics::suggest::closest;
-use lifecycle::diagnostics::{newer, unsupported_types};
+use lifecycle::diagnostics::{closest, newer_type_advice, unsupported_types};
 use lowering::package::slim::select_services;
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -54,9 +53,7 @@ impl<'a> Package<'a> {
         if let Some((token, entry)) = sections.iter().find_map(|entries| entries.get_key_value(full.as_str())) {
             return Ok((*token, *entry));
         }
-        if let Some(missing) =
-            unsupported_types::all().find(|missing| missing.token == full || missing.cfn_type == token)
-        {
+        if let Some(missing) = unsupported_types().find(|missing| missing.token == full || missing.cfn_type == token) {
             bail!("the schema has no resource `{token}`: {}", missing.advice());
         }
         let known: Vec<_> = sections
@@ -81,10 +78,10 @@ fn hint(short: &str, known: &[&str]) -> String {
     }
     match (in_any_module(short, known).as_slice(), has_module) {
         ([], false) => "expected a token such as `aws-native:s3:Bucket`".to_owned(),
-        ([], true) => format!("check the spelling. {}", newer::type_advice()),
+        ([], true) => format!("check the spelling. {}", newer_type_advice()),
         (similar, false) => question(similar),
         // A new type often has the name of another service's type.
-        (similar, true) => format!("{} {}", question(similar), newer::type_advice()),
+        (similar, true) => format!("{} {}", question(similar), newer_type_advice()),
     }
 }
 

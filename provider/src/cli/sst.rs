@@ -9,8 +9,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use aws::config::lock;
-use lifecycle::diagnostics::commands;
-use lifecycle::diagnostics::hints::shell_quote;
+use lifecycle::diagnostics::{own_command, shell_quote};
 use semver::Version;
 
 use super::project::{PACKAGE, Project};
@@ -54,7 +53,7 @@ impl Sst {
     /// The command that copies the running binary into SST's cache.
     pub(super) fn install_command(&self, version: &str) -> String {
         let home = shell_quote(&self.home.to_string_lossy());
-        format!("PULUMI_HOME={home} {}", commands::own(&format!("install --as {version}")))
+        format!("PULUMI_HOME={home} {}", own_command(&format!("install --as {version}")))
     }
 
     /// The steps that switch the project. SST drops a setting that is a boolean or a number.

@@ -6,8 +6,8 @@ use std::collections::{BTreeSet, HashMap};
 
 use aws::config::inherit::default_provider_package;
 use aws::config::lock::{self, Setting};
-use lifecycle::inputs::undeclared;
-use lifecycle::model::containers::Container;
+use lifecycle::inputs::{self, find_undeclared};
+use lifecycle::model::Container;
 use metadata::view;
 use semver::Version;
 use serde::Deserialize;
@@ -103,7 +103,7 @@ impl State {
         for (token, inputs) in self.resources.iter().filter(|(_, inputs)| !inputs.contains_key(registry::KEY)) {
             match resource_by_token(token) {
                 Some(resource) => {
-                    let lacking = undeclared::find(resource.properties(), inputs, undeclared::Origin::State);
+                    let lacking = find_undeclared(resource.properties(), inputs, inputs::Origin::State);
                     // The provider implements this input itself.
                     let lacking = lacking.into_iter().filter(|name| *name != Container::Bucket.input());
                     newer.inputs.extend(lacking.map(|name| format!("{token}.{name}")));

@@ -7,7 +7,7 @@ use std::io::{self, Seek, SeekFrom, Write};
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use aws::config::lock::{self, Setting};
 use aws::config::old_sdk;
-use lifecycle::diagnostics::commands::Argument;
+use lifecycle::diagnostics::Argument;
 use semver::Version;
 
 use super::plugin_cache::{binary_in, is_this_provider};

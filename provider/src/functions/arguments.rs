@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use lifecycle::diagnostics::suggest;
-use lifecycle::requests::Failure;
+use lifecycle::Failure;
+use lifecycle::diagnostics::closest;
 use value::{Map, Value};
 
 #[derive(Clone, Copy)]
@@ -80,7 +80,7 @@ pub(super) fn missing(name: &str) -> Failure {
 
 /// Rejects a name that is not among `known`, with a suggestion.
 pub(super) fn unknown(noun: &str, name: &str, known: &[&str]) -> Failure {
-    Failure::invalid_argument(match suggest::closest(name, known.iter().copied()) {
+    Failure::invalid_argument(match closest(name, known.iter().copied()) {
         Some(suggestion) => format!("unknown {noun} {name:?}; did you mean {suggestion:?}?"),
         None => format!("unknown {noun} {name:?}; expected one of {}", known.join(", ")),
     })

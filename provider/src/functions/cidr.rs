@@ -1,7 +1,7 @@
 //! Splits an IP block into subnets, like CloudFormation's `Fn::Cidr`.
 
 use ipnet::IpNet;
-use lifecycle::requests::Failure;
+use lifecycle::Failure;
 use value::Value;
 
 use super::arguments::{Arguments, missing};

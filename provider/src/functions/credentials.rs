@@ -2,8 +2,7 @@
 
 use std::collections::HashMap;
 
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
+use lifecycle::{Code, Failure};
 use serde_json::value::RawValue;
 use value::{Map, Value};
 

@@ -2,10 +2,9 @@
 //!
 //! A write-only property, such as a database's password, never matches, because AWS does not return it.
 
+use lifecycle::Failure;
 use lifecycle::compare::{Comparison, Hidden, Tolerance};
-use lifecycle::model::place::{Object, Place, Shape};
-use lifecycle::model::tags;
-use lifecycle::requests::Failure;
+use lifecycle::model::{Object, Place, Shape, tag_key};
 use metadata::view::{Property, Resource};
 use value::{Map, Value};
 
@@ -91,7 +90,7 @@ fn tag_value<'v>(live_tags: &'v Value, key: &str) -> Option<&'v str> {
     list.iter().find_map(|tag| match tag.get("tags") {
         // EC2 tag specifications hold one list for each resource type.
         Some(nested) => tag_value(nested, key),
-        None => (tags::key(tag)? == key).then(|| {
+        None => (tag_key(tag)? == key).then(|| {
             ["value", "Value", "tagValue", "TagValue"]
                 .iter()
                 .find_map(|name| tag.get(name)?.as_str())

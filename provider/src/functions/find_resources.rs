@@ -6,8 +6,7 @@
 //! The result is partial only at a limit that the caller has set, because few programs read `truncated`.
 
 use futures_util::future::try_join_all;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
+use lifecycle::{Code, Failure};
 use metadata::view::Resource;
 use value::{Map, Value};
 

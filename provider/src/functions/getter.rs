@@ -4,9 +4,8 @@ use cfn::naming::to_sdk;
 use lifecycle::cloud::message_patterns::{MAIN_ASSOCIATION, REDIRECTED, contains_any};
 use lifecycle::cloud::{CloudControl, CloudError, CloudErrorKind, DEFAULT_DEADLINE, Model, Operation};
 use lifecycle::model::convert;
-use lifecycle::operations::{self, advice};
-use lifecycle::requests::Failure;
-use lifecycle::state::credentials;
+use lifecycle::state::mark_result_credentials;
+use lifecycle::{Failure, advice, unconvertible};
 use metadata::view::{Resource, Type};
 use value::{Map, Value};
 
@@ -18,7 +17,7 @@ pub(super) async fn get(resource: Resource, arguments: Arguments<'_>, context: &
     let Some(mut outputs) = to_outputs(resource, &id, read(resource, &id, context).await)? else {
         return Err(not_found(&format!("resource not found: no {} {id:?}", resource.cfn_type()), context));
     };
-    credentials::mark_result(resource, &mut outputs);
+    mark_result_credentials(resource, &mut outputs);
     // A resource renames properties that Pulumi reserves (`Id` is `awsId`). A function's result does not.
     let result_name =
         |name: String| resource.properties().get(&name).map_or(name, |property| to_sdk(property.cfn_name()));
@@ -47,7 +46,7 @@ async fn read(resource: Resource, id: &str, context: &Context<'_>) -> Result<Opt
 fn to_outputs(resource: Resource, id: &str, model: Result<Option<Model>, CloudError>) -> Result<Option<Map>, Failure> {
     let model = model.map_err(|error| advice::to_failure(&error, advice::read(resource, id, &error)))?;
     let outputs = model.map(|model| convert::from_cfn(&model, resource.properties()));
-    outputs.transpose().map_err(|error| operations::unconvertible(resource, &error))
+    outputs.transpose().map_err(|error| unconvertible(resource, &error))
 }
 
 fn identifier_part(resource: Resource, name: &str, arguments: Arguments<'_>) -> Result<String, Failure> {
@@ -62,11 +61,10 @@ fn identifier_part(resource: Resource, name: &str, arguments: Arguments<'_>) -> 
         ))),
         // Cloud Control writes parts of other types as JSON.
         (Some(other), _) => {
-            let place = lifecycle::model::place::Object::of(resource)
-                .member(property.map_or(name, |property| property.name()))
-                .1;
+            let place =
+                lifecycle::model::Object::of(resource).member(property.map_or(name, |property| property.name())).1;
             let json = convert::value_to_cfn(other, place, convert::Select::All);
-            let json = json.map_err(|error| operations::unconvertible(resource, &error.under(name)))?;
+            let json = json.map_err(|error| unconvertible(resource, &error.under(name)))?;
             Ok(json.unwrap_or_default().to_string())
         }
     }

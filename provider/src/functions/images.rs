@@ -1,8 +1,7 @@
 //! Finds one AMI.
 
 use aws::services::{Image, ImageQuery};
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
+use lifecycle::{Code, Failure};
 use value::{Map, Value};
 
 use super::arguments::missing;

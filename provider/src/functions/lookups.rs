@@ -3,8 +3,7 @@
 use aws::identity::IdentityError;
 use aws::partition::Partition;
 use aws::services::is_host_label;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
+use lifecycle::{Code, Failure};
 use value::{Map, Value};
 
 use super::{Arguments, Context, not_found, outputs};

@@ -9,10 +9,8 @@ use aws::cloud_control::AwsCloud;
 use aws::identity::Session;
 use aws::partition::Partition;
 use aws::services::Services;
-use lifecycle::diagnostics::commands::ProviderFlags;
-use lifecycle::diagnostics::newer;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
+use lifecycle::diagnostics::{ProviderFlags, registry_advice};
+use lifecycle::{Code, Failure};
 use metadata::view::Resource;
 use value::{Map, Value};
 
@@ -65,7 +63,7 @@ impl Context<'_> {
         found.map_err(|error| {
             let advice = match error {
                 LookupError::NotFound => String::new(),
-                LookupError::Unavailable(cause) => format!(". {}", newer::registry_advice(&cause)),
+                LookupError::Unavailable(cause) => format!(". {}", registry_advice(&cause)),
             };
             Failure::invalid_argument(format!(
                 "unknown resource type {name:?}; use a token such as aws-native:s3:Bucket or a type name such as AWS::S3::Bucket{advice}"

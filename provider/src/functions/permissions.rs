@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle::operations::advice;
-use lifecycle::requests::Failure;
+use lifecycle::{Failure, advice};
 use metadata::view::{Operation, Resource};
 use serde_json::json;
 use value::{Map, Value};

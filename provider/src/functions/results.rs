@@ -5,8 +5,7 @@
 use std::collections::BTreeSet;
 use std::sync::{PoisonError, RwLock};
 
-use lifecycle::diagnostics::redact::matcher::{MIN_SECRET_LENGTH, SecretMatcher};
-use lifecycle::diagnostics::redact::{self, document};
+use lifecycle::diagnostics::{MIN_SECRET_LENGTH, SecretMatcher, collect_secrets, json_document};
 use lifecycle::model::detector;
 use value::{Map, Value};
 
@@ -26,9 +25,9 @@ struct Learned {
 impl SecretResults {
     pub(super) fn learn(&self, arguments: &Map, result: &Map) {
         let mut found = BTreeSet::new();
-        result.values().for_each(|value| redact::collect(value, false, &mut found));
+        result.values().for_each(|value| collect_secrets(value, false, &mut found));
         // A program may take one field of a document. Most, such as a database's host and engine, are harmless.
-        for document in Vec::from_iter(found.iter().filter_map(|text| document(text))) {
+        for document in Vec::from_iter(found.iter().filter_map(|text| json_document(text))) {
             let fields = document.as_object().into_iter().flatten().filter_map(|(name, it)| Some((name, it.as_str()?)));
             found.extend(fields.filter(|(name, text)| detector::is_doubtful(name, text)).map(|(_, it)| it.to_owned()));
         }

@@ -3,9 +3,7 @@
 use std::sync::Arc;
 
 use aws::cloud_control::AwsCloud;
-use lifecycle::model::requests::Code;
-use lifecycle::operations::advice;
-use lifecycle::requests::Failure;
+use lifecycle::{Code, Failure, advice};
 
 pub(crate) use query::{Query, unsupported};
 use sessions::Position;

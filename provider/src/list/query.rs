@@ -2,12 +2,9 @@
 
 use cfn::ResourceSchema;
 use cfn::list_inputs::ListHandlerSchema;
-use lifecycle::inputs::validate::{Given, Validation};
-use lifecycle::model::place::Object;
-use lifecycle::model::requests::Code;
-use lifecycle::model::{convert, dynamic_type, nulls};
-use lifecycle::operations::unconvertible;
-use lifecycle::requests::Failure;
+use lifecycle::inputs::{Given, Validation};
+use lifecycle::model::{Object, convert, intern_type, remove_nulls};
+use lifecycle::{Code, Failure, unconvertible};
 use metadata::model;
 use metadata::view::{Operation, Resource, Type};
 use serde_json::Value as Json;
@@ -32,7 +29,7 @@ impl Query {
             return Err(unsupported(resource.token()));
         }
 
-        nulls::remove_all(&mut inputs);
+        remove_nulls(&mut inputs);
         let schema = schema(resource.cfn_type()).and_then(|json| ResourceSchema::from_slice(json.as_bytes()).ok());
         let Some(handler) = schema.and_then(|schema| ListHandlerSchema::of(&schema, str::to_owned)) else {
             return match inputs.is_empty() {
@@ -102,6 +99,6 @@ fn query_type(handler: &ListHandlerSchema) -> Result<Resource, Failure> {
     // Two CloudFormation names can have the same SDK name. The required one sorts first and is retained.
     properties.sort_by(|left, right| (&left.name, !left.required).cmp(&(&right.name, !right.required)));
     properties.dedup_by(|left, right| left.name == right.name);
-    dynamic_type::intern(&model::Resource { properties, ..model::Resource::default() })
+    intern_type(&model::Resource { properties, ..model::Resource::default() })
         .map_err(|error| Failure::invalid_argument(error.to_string()))
 }

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use lifecycle::requests::Failure;
+use lifecycle::Failure;
 use tokio::time::Instant;
 
 use super::{Cursor, ListResponse, Query};
@@ -125,10 +125,7 @@ mod tests {
     use super::*;
 
     fn query() -> Query {
-        Query {
-            resource: lifecycle::model::dynamic_type::intern(&metadata::model::Resource::default()).unwrap(),
-            model: None,
-        }
+        Query { resource: lifecycle::model::intern_type(&metadata::model::Resource::default()).unwrap(), model: None }
     }
 
     fn open(sessions: &Sessions) -> String {

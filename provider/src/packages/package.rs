@@ -4,8 +4,8 @@ use std::collections::HashMap;
 use std::sync::{Arc, OnceLock};
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
-use lifecycle::inputs::validate::Schema;
-use lifecycle::model::dynamic_type;
+use lifecycle::inputs::Schema;
+use lifecycle::model::intern_type;
 use lowering::Source;
 use lowering::package::tokens::PACKAGE;
 use lowering::standalone::Standalone;
@@ -62,8 +62,7 @@ impl Package {
         let (lowered, models) = Standalone::lower(&name, sources.collect(), SEMANTICS.clone())?;
         let mut types = Vec::new();
         for model in models {
-            let resource =
-                dynamic_type::intern(&model).map_err(|error| PackageError::schema(&model.cfn_type, error))?;
+            let resource = intern_type(&model).map_err(|error| PackageError::schema(&model.cfn_type, error))?;
             let json = json_by_type.remove(&model.cfn_type).unwrap_or_default();
             types.push(Arc::new(PackageType { resource, json, validator: OnceLock::new() }));
         }

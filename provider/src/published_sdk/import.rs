@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle::model::union;
+use lifecycle::model::choose_arm;
 use metadata::view::{Properties, Resource, Type};
 use semver::Version;
 use value::{Map, Value};
@@ -60,7 +60,7 @@ impl Walk {
     fn visit(&mut self, value: &mut Value, ty: Type, path: &str) {
         match (ty, value) {
             (_, Value::Secret(inner)) => self.visit(inner, ty, path),
-            (Type::Union(arms), value) => self.visit(value, union::choose(arms, value), path),
+            (Type::Union(arms), value) => self.visit(value, choose_arm(arms, value), path),
             (Type::Object(object), Value::Object(fields)) => {
                 self.visit_object(object.token(), object.properties(), fields, &format!("{path}."));
             }

@@ -6,14 +6,14 @@
 
 use std::collections::HashSet;
 
-use lifecycle::model::{coverage, dynamic_type};
+use lifecycle::model::{freeze_coverage, intern_type};
 use metadata::model::{self, Handlers, ObjectType, Property, Type};
 use metadata::view::Resource;
 
 pub(crate) fn graft(base: Resource, newer: Resource) -> Resource {
     let (known, newer) = (base.to_model(), newer.to_model());
     let mut grafted = known.clone();
-    coverage::freeze(&mut grafted);
+    freeze_coverage(&mut grafted);
 
     // The newer object types follow the known ones, so that an added property can refer to them.
     let offset = u32::try_from(grafted.types.len()).unwrap_or(u32::MAX);
@@ -64,7 +64,7 @@ pub(crate) fn graft(base: Resource, newer: Resource) -> Resource {
         list: new.list.or(old.list),
     };
     // If the result does not fit the format, the new inputs stay unknown, and Check says so.
-    dynamic_type::intern(&grafted).unwrap_or(base)
+    intern_type(&grafted).unwrap_or(base)
 }
 
 struct Merge<'a> {
@@ -197,7 +197,7 @@ mod tests {
 
     fn lower(schema: Json) -> Option<Resource> {
         let model = lowering::single::metadata(&cfn::ResourceSchema::from_value(schema).unwrap(), &SEMANTICS);
-        Some(dynamic_type::intern(&model.ok()?).unwrap())
+        Some(intern_type(&model.ok()?).unwrap())
     }
 
     #[test]

@@ -3,8 +3,8 @@
 use std::sync::{Arc, OnceLock};
 
 use cfn::ResourceSchema;
-use lifecycle::inputs::validate::Schema;
-use lifecycle::model::{coverage, dynamic_type};
+use lifecycle::inputs::Schema;
+use lifecycle::model::{intern_type, mark_uncovered};
 use lowering::SkipReason;
 use metadata::view::Resource;
 use value::Value;
@@ -41,9 +41,8 @@ impl RuntimeType {
 
     fn lower(json: String, stored: String) -> Result<Self, SkipReason> {
         let mut model = lowering::single::metadata(&ResourceSchema::from_slice(json.as_bytes())?, &SEMANTICS)?;
-        coverage::mark_uncovered(&mut model);
-        let resource =
-            dynamic_type::intern(&model).map_err(|error| SkipReason::Unavailable { reason: error.to_string() })?;
+        mark_uncovered(&mut model);
+        let resource = intern_type(&model).map_err(|error| SkipReason::Unavailable { reason: error.to_string() })?;
         Ok(Self { resource, json, stored, validator: OnceLock::new(), extended: OnceLock::new() })
     }
 

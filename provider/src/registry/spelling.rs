@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use cfn::TypeName;
-use lifecycle::diagnostics::unsupported_types;
+use lifecycle::diagnostics::{unsupported_type, unsupported_types};
 use lowering::package::tokens::{Names, PACKAGE};
 
 pub(super) struct Guess {
@@ -20,13 +20,13 @@ pub(super) fn resource_token(token: &str) -> Option<String> {
 /// Spells the service as its other types do. Returns `None` if no type can have this token.
 pub(super) fn guess(token: &str) -> Option<Guess> {
     // AWS may have added the handlers since.
-    if let Some(unsupported) = unsupported_types::find(token) {
+    if let Some(unsupported) = unsupported_type(token) {
         return Some(Guess { name: unsupported.cfn_type.to_owned(), is_certain: true });
     }
     let (module, name) = parts(token).filter(|(module, _)| !["cloudcontrol", "index"].contains(module))?;
     let prefix = token.strip_suffix(name)?;
     let built_in = generated::resources().map(|it| (it.token(), it.cfn_type()));
-    let mut known = built_in.chain(unsupported_types::all().map(|it| (it.token, it.cfn_type)));
+    let mut known = built_in.chain(unsupported_types().map(|it| (it.token, it.cfn_type)));
     let service = match known.find(|(token, _)| token.starts_with(prefix)) {
         Some((_, sibling)) => sibling.rsplit_once("::")?.0.to_owned(),
         None => format!("AWS::{}", cfn::naming::to_cfn(module)),

@@ -3,14 +3,12 @@
 use aws::Clients;
 use aws::journal::Journal;
 use aws::journal::uploads::Uploads;
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::records::Records;
-use lifecycle::requests::{
-    CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure, ReadRequest, ReadResult,
-    UpdateRequest,
+use lifecycle::model::ResourceType;
+use lifecycle::state::StateEntry;
+use lifecycle::{
+    CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure, Lifecycle, ReadRequest, ReadResult,
+    Records, SchemaSource, UpdateRequest,
 };
-use lifecycle::state::entry::StateEntry;
-use lifecycle::{Lifecycle, SchemaSource};
 use tokio_util::sync::CancellationToken;
 use value::Map;
 

@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::model::requests::{ChangeKind, CheckFailure, Code};
-use lifecycle::requests::Failure;
-use lifecycle::state::entry::StateEntry;
+use lifecycle::diagnostics::Pulumi;
+use lifecycle::state::StateEntry;
+use lifecycle::{ChangeKind, CheckFailure, Code, Failure};
 use value::{Map, PropertyPath, Value};
 
 /// Returns an input that is not null. Names match regardless of case, as in the Go provider.
@@ -67,7 +66,7 @@ pub(super) fn changes(names: &[&str], olds: &Map, news: &Map) -> BTreeMap<String
 }
 
 fn compare(path: &PropertyPath, old: Option<&Value>, new: Option<&Value>, changes: &mut BTreeMap<String, ChangeKind>) {
-    let kind = match (lifecycle::model::place::present(old), lifecycle::model::place::present(new)) {
+    let kind = match (lifecycle::model::present(old), lifecycle::model::present(new)) {
         (None, None) => return,
         (None, Some(_)) => ChangeKind::Add,
         (Some(_), None) => ChangeKind::Delete,

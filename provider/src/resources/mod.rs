@@ -6,8 +6,8 @@ mod implementation;
 mod inputs;
 pub(crate) mod object;
 
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::state::entry::StateEntry;
+use lifecycle::model::ResourceType;
+use lifecycle::state::StateEntry;
 use value::Map;
 
 use extension::Extension;

@@ -2,11 +2,10 @@
 
 use std::sync::Arc;
 
-use lifecycle::SchemaSource;
-use lifecycle::diagnostics::unsupported_types;
-use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::Settings;
-use lifecycle::model::resource_type::ResourceType;
+use lifecycle::diagnostics::unsupported_type;
+use lifecycle::inputs::Schema;
+use lifecycle::model::ResourceType;
+use lifecycle::{SchemaSource, Settings};
 use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, EncodeOptions};
 use tonic::Status;
@@ -87,7 +86,7 @@ impl Provider {
                  `pulumi package add` again with the type's schema",
                 package.version
             ),
-            None => match unsupported_types::find(token) {
+            None => match unsupported_type(token) {
                 Some(unsupported) => format!("{noun} {token} not found: {}", unsupported.advice()),
                 None => format!(
                     "{noun} {token} not found in version {VERSION} of the aws-native plugin; check the spelling"

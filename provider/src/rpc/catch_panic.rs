@@ -14,7 +14,7 @@ thread_local! {
 /// Installs a hook that logs the location of a panic. Its message may contain secrets and is discarded.
 pub fn install_panic_hook() {
     std::panic::set_hook(Box::new(|info| {
-        if lifecycle::panics::is_caught() {
+        if lifecycle::is_panic_caught() {
             return;
         }
         let location = info.location().map_or_else(|| "an unknown location".to_owned(), ToString::to_string);

@@ -6,15 +6,13 @@ use std::sync::atomic::Ordering;
 
 use aws::clock;
 use aws::config::IgnoredRules;
-use lifecycle::Absence;
-use lifecycle::change::kept::KEPT_VALUE_RULE;
-use lifecycle::diagnostics::{newer, unsupported_types};
-use lifecycle::inputs::assets;
-use lifecycle::inputs::undeclared::{self, Origin};
-use lifecycle::inputs::validate::rules::{Layout, Subject};
-use lifecycle::model::requests::{CheckFailure, CheckResult, EngineNaming, EngineNamingMode, FailureKind, Settings};
-use lifecycle::requests::CheckRequest;
-use lifecycle::state::entry::{ImportMark, InputMarks};
+use lifecycle::change::KEPT_VALUE_RULE;
+use lifecycle::diagnostics::{newer_input_advice, unsupported_type_warning};
+use lifecycle::inputs::{Layout, Origin, Subject, find_undeclared, inline_assets};
+use lifecycle::state::{ImportMark, InputMarks};
+use lifecycle::{
+    Absence, CheckFailure, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, FailureKind, Settings,
+};
 use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
 use protocol::pulumirpc::check_request::AutonamingOptions;
@@ -67,7 +65,7 @@ impl Provider {
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
         let failures = if has_assets && !matches!(kind, Kind::Object) {
-            assets::inline(&mut check.news, read_asset)
+            inline_assets(&mut check.news, read_asset)
         } else {
             Vec::new()
         };
@@ -96,7 +94,7 @@ impl Provider {
                 let offered_in = self.catalog.alternative_regions(*resource_type, region);
                 let absent =
                     region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
-                self.warn(&request.urn, unsupported_types::warning(*resource_type).as_slice()).await;
+                self.warn(&request.urn, unsupported_type_warning(*resource_type).as_slice()).await;
                 let lifecycle = implementation.lifecycle(resource_type);
                 if let Some((stack, plan)) = stack.zip(replaced) {
                     let checked = lifecycle.check(&mut check.clone(), settings, absent).map_err(failed)?;
@@ -144,7 +142,7 @@ impl Provider {
         force_destroy.into_iter().for_each(|force_destroy| force_destroy.check(kind, &mut checked));
         if let (Kind::Standard(resource_type), Some(cause)) = (kind, &registry_failure) {
             match checked.failures.iter_mut().find(|it| matches!(it.kind, FailureKind::Unknown { .. })) {
-                Some(failure) => failure.reason += &newer::input_advice(cause),
+                Some(failure) => failure.reason += &newer_input_advice(cause),
                 // Under any other SDK, such a stored input has an outdated name.
                 None if run.has_newer_sdk.load(Ordering::Relaxed)
                     && !ignored.is_some_and(|ignored| ignored.ignores(KEPT_VALUE_RULE, &urn)) =>
@@ -200,7 +198,7 @@ impl Provider {
 fn unknown_removal(resource: Resource, urn: &Urn, olds: &Map, news: &Map, cause: &str) -> Option<CheckFailure> {
     // A known input that goes as a whole takes its unknown parts along.
     let is_removed_whole = |name: &str| resource.properties().get(name).is_some() && !news.contains_key(name);
-    let stored = undeclared::find(resource.properties(), olds, Origin::State);
+    let stored = find_undeclared(resource.properties(), olds, Origin::State);
     let name = stored.into_iter().find(|name| !is_removed_whole(name))?;
     let reason = format!(
         "the program no longer sets a value in {name} that is newer than this provider. Its removal needs the type's \

@@ -7,9 +7,8 @@ use aws::config::{self, Configuration, Connection, Credentials, Frontend, lock, 
 use aws::identity;
 use aws::journal::shared::Caller;
 use aws::journal::{self, Place};
-use lifecycle::diagnostics::commands::{ProviderFlags, Pulumi};
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::CheckFailure;
+use lifecycle::CheckFailure;
+use lifecycle::diagnostics::{ProviderFlags, Pulumi, Secrets};
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
 use tokio::sync::OnceCell;
 use tonic::Status;
@@ -83,7 +82,9 @@ impl Provider {
 
     /// Warns once per run. Without a journal, each process of the run warns.
     async fn warn_about_old_sdk(&self, args: &Map) {
-        let Some(warning) = config::old_sdk::warning(args) else { return };
+        let Some(warning) = config::old_sdk::version(args).as_ref().and_then(config::old_sdk::of_version) else {
+            return;
+        };
         // A parameterized package has versions of its own.
         if !self.run().packages.is_empty() {
             return;
@@ -140,7 +141,7 @@ impl Provider {
         let provider_id =
             request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
         let run = self.run();
-        run.has_newer_sdk.fetch_or(is_newer_sdk(args), Ordering::Relaxed);
+        run.has_newer_sdk.fetch_or(config::old_sdk::version(args) > super::VERSION.parse().ok(), Ordering::Relaxed);
         run.memory.former_regions.add(args, true);
         run.new_resources.configure(urn.as_ref(), args);
         let _configuring = run.configured.configuring.lock().await;
@@ -265,9 +266,4 @@ impl Provider {
 
 pub(super) fn check_failure(failure: CheckFailure) -> pb::CheckFailure {
     pb::CheckFailure { property: failure.property, reason: failure.reason }
-}
-
-fn is_newer_sdk(args: &Map) -> bool {
-    let parse = |version: &str| semver::Version::parse(version.trim_start_matches('v')).ok();
-    args.get("version").and_then(|version| parse(version.as_str()?)) > parse(super::VERSION)
 }

@@ -7,8 +7,8 @@ use aws::Clients;
 use aws::config::{Configuration, Frontend};
 use aws::identity::Session;
 use futures_util::future::BoxFuture;
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::Settings;
+use lifecycle::Settings;
+use lifecycle::diagnostics::Secrets;
 use tokio::sync::OnceCell;
 use tonic::Status;
 

@@ -5,11 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aws::config::ConfigDiff;
-use lifecycle::model::place::Object;
-use lifecycle::model::requests::ChangeKind;
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::requests::DiffResult;
-use lifecycle::state::secrets::map_keys;
+use lifecycle::model::{Object, ResourceType};
+use lifecycle::state::secret_map_keys;
+use lifecycle::{ChangeKind, DiffResult};
 use protocol::pulumirpc::diff_response::DiffChanges;
 use protocol::pulumirpc::property_diff::Kind;
 use protocol::pulumirpc::{DiffResponse, PropertyDiff};
@@ -35,7 +33,8 @@ pub(super) fn hide_secret_keys(result: &mut DiffResult, resource_type: ResourceT
     if result.detailed.is_empty() {
         return;
     }
-    let found = Vec::from_iter(sides.into_iter().flatten().map(|inputs| map_keys(inputs, Object::of(resource_type))));
+    let found =
+        Vec::from_iter(sides.into_iter().flatten().map(|inputs| secret_map_keys(inputs, Object::of(resource_type))));
     let lists = found.iter().flat_map(Map::values).filter_map(Value::as_array);
     let keys = BTreeSet::from_iter(lists.flatten().filter_map(|key| key.unsecret().as_str()));
     if keys.is_empty() {

@@ -10,7 +10,7 @@ use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use aws::config::Frontend;
 use aws::config::inherit::default_provider_package;
-use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::Pulumi;
 use tokio::sync::OnceCell;
 use tonic::Status;
 use value::{Map, Urn};

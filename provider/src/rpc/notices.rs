@@ -4,10 +4,10 @@ use std::pin::Pin;
 
 use aws::cloud_control::notices::{NoticeKind, Notices};
 use aws::cloud_control::{retry, tap};
-use lifecycle::cloud::event::Event;
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::place::Object;
-use lifecycle::state::secrets::map_keys;
+use lifecycle::cloud::Event;
+use lifecycle::diagnostics::Secrets;
+use lifecycle::model::Object;
+use lifecycle::state::secret_map_keys;
 use protocol::engine::EngineClient;
 use tonic::Status;
 use value::Map;
@@ -29,7 +29,7 @@ impl Provider {
             let resource_type = run.registry.recall(&own_urn).map(|schema| schema.over(known)).or(known);
             let decoded = fields.iter().map(|field| decode::optional(field, decode::RECORDED, "malformed request"));
             let maps: Vec<Map> = decoded.filter_map(Result::transpose).collect::<Result<_, _>>().ok()?;
-            let keys = resource_type.iter().flat_map(|it| maps.iter().map(|map| map_keys(map, Object::of(*it))));
+            let keys = resource_type.iter().flat_map(|it| maps.iter().map(|map| secret_map_keys(map, Object::of(*it))));
             let keys: Vec<Map> = keys.collect();
             Some(run.configured.secrets().hide(status::secrets(maps.into_iter().chain(keys)).hide(message)))
         };

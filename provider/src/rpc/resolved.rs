@@ -6,9 +6,8 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use lifecycle::SchemaSource;
-use lifecycle::diagnostics::{newer, unsupported_types};
-use lifecycle::inputs::undeclared::{self, Origin};
-use lifecycle::inputs::validate::Schema;
+use lifecycle::diagnostics::{registry_advice, unsupported_type};
+use lifecycle::inputs::{Origin, Schema, find_undeclared};
 use lowering::package::tokens::PACKAGE;
 use metadata::view::Resource;
 use protocol::codec::{add_member, take_member};
@@ -131,16 +130,16 @@ impl Provider {
         let absent = format!("{noun} {token} not found in version {VERSION} of the aws-native plugin");
         let absent = damage.iter().fold(absent, |absent, damage| format!("{absent}, and {damage}"));
         Err(match (error, run.registry.respelled(token)) {
-            _ if damage.is_none() && unsupported_types::find(token).is_some() => self.unknown_token(noun, token),
+            _ if damage.is_none() && unsupported_type(token).is_some() => self.unknown_token(noun, token),
             (LookupError::NotFound, Some(listed)) => Status::not_found(format!("{absent}; did you mean {listed}?")),
             (LookupError::NotFound, None) => Status::not_found(format!(
                 "{absent}. Cloud Control does not have the type in this region; check the spelling and the region"
             )),
             (LookupError::Unavailable(cause), _) if damage.is_some() => {
-                Status::not_found(format!("{absent}. {}", newer::registry_advice(&cause)))
+                Status::not_found(format!("{absent}. {}", registry_advice(&cause)))
             }
             (LookupError::Unavailable(cause), _) => {
-                Status::not_found(format!("{absent}; check the spelling. {}", newer::registry_advice(&cause)))
+                Status::not_found(format!("{absent}; check the spelling. {}", registry_advice(&cause)))
             }
         })
     }
@@ -243,6 +242,6 @@ fn is_own(token: &str) -> bool {
 
 /// The numbers of the program's and of the state's inputs that a type lacks.
 fn lacking(resource: Resource, news: &Map, olds: &Map) -> (usize, usize) {
-    let count = |inputs, origin| undeclared::find(resource.properties(), inputs, origin).len();
+    let count = |inputs, origin| find_undeclared(resource.properties(), inputs, origin).len();
     (count(news, Origin::Program), count(olds, Origin::State))
 }

@@ -1,7 +1,7 @@
 //! Decodes Diff, Create, Read, Update and Delete for the [stack](crate::stack), and encodes their results.
 
-use lifecycle::requests::Failure;
-use lifecycle::state::entry::{InputMarks, Placement, StateEntry};
+use lifecycle::Failure;
+use lifecycle::state::{InputMarks, Placement, StateEntry};
 use protocol::codec::encode;
 use tonic::Status;
 use value::{Map, Urn};

@@ -2,13 +2,10 @@
 
 use aws::config::ConfigError;
 use aws::identity::IdentityError;
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::place::Object;
-use lifecycle::model::requests;
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::requests::Failure;
-use lifecycle::state::entry::{Placement, without_envelopes};
-use lifecycle::state::secrets::map_keys;
+use lifecycle::Failure;
+use lifecycle::diagnostics::Secrets;
+use lifecycle::model::{Object, ResourceType};
+use lifecycle::state::{Placement, secret_map_keys, without_envelopes};
 use protocol::codec::{EncodeOptions, encode};
 use protocol::pulumirpc::ErrorResourceInitFailed;
 use protocol::status::{Detail, detail, missing_configuration_keys, resource_init_failed};
@@ -65,7 +62,7 @@ pub(super) fn without_secret_keys(mut failure: Failure, resource_type: ResourceT
 }
 
 fn secret_keys(resource_type: ResourceType, request: &[&Field]) -> Secrets {
-    Secrets::of(&Vec::from_iter(decoded(request).iter().map(|map| map_keys(map, Object::of(resource_type)))))
+    Secrets::of(&Vec::from_iter(decoded(request).iter().map(|map| secret_map_keys(map, Object::of(resource_type)))))
 }
 
 /// Redacts a message as it would be in an error.
@@ -121,21 +118,21 @@ pub(super) fn all_secrets(fields: &[&Field]) -> Option<Secrets> {
     maps.ok().map(|maps| secrets(maps.into_iter().flatten()))
 }
 
-fn code(code: requests::Code) -> Code {
+fn code(code: lifecycle::Code) -> Code {
     match code {
-        requests::Code::Unknown => Code::Unknown,
-        requests::Code::InvalidArgument => Code::InvalidArgument,
-        requests::Code::NotFound => Code::NotFound,
-        requests::Code::AlreadyExists => Code::AlreadyExists,
-        requests::Code::PermissionDenied => Code::PermissionDenied,
-        requests::Code::ResourceExhausted => Code::ResourceExhausted,
-        requests::Code::Aborted => Code::Aborted,
-        requests::Code::FailedPrecondition => Code::FailedPrecondition,
-        requests::Code::Unimplemented => Code::Unimplemented,
-        requests::Code::Canceled => Code::Cancelled,
-        requests::Code::DeadlineExceeded => Code::DeadlineExceeded,
-        requests::Code::Unauthenticated => Code::Unauthenticated,
-        requests::Code::Unavailable => Code::Unavailable,
+        lifecycle::Code::Unknown => Code::Unknown,
+        lifecycle::Code::InvalidArgument => Code::InvalidArgument,
+        lifecycle::Code::NotFound => Code::NotFound,
+        lifecycle::Code::AlreadyExists => Code::AlreadyExists,
+        lifecycle::Code::PermissionDenied => Code::PermissionDenied,
+        lifecycle::Code::ResourceExhausted => Code::ResourceExhausted,
+        lifecycle::Code::Aborted => Code::Aborted,
+        lifecycle::Code::FailedPrecondition => Code::FailedPrecondition,
+        lifecycle::Code::Unimplemented => Code::Unimplemented,
+        lifecycle::Code::Canceled => Code::Cancelled,
+        lifecycle::Code::DeadlineExceeded => Code::DeadlineExceeded,
+        lifecycle::Code::Unauthenticated => Code::Unauthenticated,
+        lifecycle::Code::Unavailable => Code::Unavailable,
     }
 }
 

@@ -7,7 +7,7 @@ use aws::config::COMPOSITE_ID_RULE;
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Mutex, PoisonError};
 
-use lifecycle::model::place::{Object, Place, Shape};
+use lifecycle::model::{Object, Place, Shape};
 use metadata::view::{Resource, Type};
 use value::{Map, PropertyPath, Urn, Value};
 

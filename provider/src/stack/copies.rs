@@ -14,10 +14,9 @@
 //! a resource whose state does not record its stack yet, which a refresh or an update in the source adds.
 
 use aws::config::region::is_same;
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::diagnostics::manual::Topic;
+use lifecycle::Failure;
+use lifecycle::diagnostics::{Pulumi, Topic};
 use lifecycle::model::existence::is_stateful;
-use lifecycle::requests::Failure;
 use sha2::{Digest as _, Sha256};
 use value::Urn;
 

@@ -4,12 +4,11 @@ use aws::clock;
 use aws::config::{Frontend, consent};
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
-use lifecycle::diagnostics::commands::{Argument, Pulumi};
-use lifecycle::diagnostics::manual::Topic;
+use lifecycle::Failure;
+use lifecycle::diagnostics::{Argument, Pulumi, Topic};
 use lifecycle::model::existence::{self, Class};
 use lifecycle::model::writes::MissingSnapshot;
-use lifecycle::requests::Failure;
-use lifecycle::state::entry::StateEntry;
+use lifecycle::state::StateEntry;
 use value::Urn;
 
 use super::record::Record;

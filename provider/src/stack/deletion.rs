@@ -11,11 +11,9 @@
 
 use aws::config::consent;
 use aws::config::region::is_same;
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::diagnostics::manual::Topic;
-use lifecycle::operations::advice::collision;
-use lifecycle::requests::Failure;
-use lifecycle::state::entry::StateEntry;
+use lifecycle::diagnostics::{Pulumi, Topic};
+use lifecycle::state::StateEntry;
+use lifecycle::{Failure, advice};
 use value::{Map, Urn};
 
 use super::consents::{Delete, Purpose};
@@ -252,6 +250,6 @@ impl Entry {
     /// The step that returns to this entry's resource. `current` is the id of the URN's current entry.
     fn import_step(&self, current: &str) -> String {
         let resource = if let Kind::Standard(it) = self.kind { Some(it.resource) } else { None };
-        collision::import(resource, &self.id, current)
+        advice::import_step(resource, &self.id, current)
     }
 }

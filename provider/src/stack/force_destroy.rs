@@ -3,11 +3,10 @@
 //!
 //! An import never sets it, so an imported bucket is emptied only after an update has recorded the program's value.
 
-use lifecycle::diagnostics::suggest;
-use lifecycle::model::containers::Container;
-use lifecycle::model::requests::{ChangeKind, CheckFailure, CheckResult, FailureKind};
-use lifecycle::requests::DiffResult;
-use lifecycle::state::entry::Placement;
+use lifecycle::diagnostics::closest;
+use lifecycle::model::Container;
+use lifecycle::state::Placement;
+use lifecycle::{ChangeKind, CheckFailure, CheckResult, DiffResult, FailureKind};
 use value::{Map, Value};
 
 use crate::resources::Kind;
@@ -42,7 +41,7 @@ impl ForceDestroy {
         for failure in &mut checked.failures {
             if is_bucket(kind)
                 && failure.kind == (FailureKind::Unknown { has_suggestion: false })
-                && suggest::closest(&failure.property, [NAME, "forceDelete", "emptyOnDelete"].into_iter()).is_some()
+                && closest(&failure.property, [NAME, "forceDelete", "emptyOnDelete"].into_iter()).is_some()
             {
                 failure.suggest(NAME);
             }

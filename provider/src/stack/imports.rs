@@ -4,10 +4,9 @@
 //! a program has run since the import.
 
 use aws::clock;
+use lifecycle::advice;
 use lifecycle::model::existence;
-use lifecycle::operations::advice;
-use lifecycle::state::entry::{StateEntry, Takeover};
-use lifecycle::state::first_program;
+use lifecycle::state::{StateEntry, Takeover, restore_secrets};
 use value::Urn;
 
 use super::{Entry, Inputs, Recorded, Stack};
@@ -50,7 +49,7 @@ impl Recorded {
     /// Completes the inputs that the converter has supplied.
     fn restore_secrets(&self, inputs: &mut Inputs) {
         if let (Some(_), Some(Takeover::Converted(_))) = (inputs.marks.import, &self.placement.takeover) {
-            first_program::restore_secrets(&mut inputs.values, &self.state);
+            restore_secrets(&mut inputs.values, &self.state);
         }
     }
 }

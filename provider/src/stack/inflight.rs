@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use lifecycle::diagnostics::commands::ProviderFlags;
-use lifecycle::operations::advice::interrupted;
+use lifecycle::advice;
+use lifecycle::diagnostics::ProviderFlags;
 use protocol::engine::EngineClient;
 
 use super::RunRecords;
@@ -116,7 +116,7 @@ impl Running {
         };
         let known = [named("request token", &self.request_token), named("identifier", &self.identifier)].concat();
         let known = if known.is_empty() { String::new() } else { format!(": {}", known.join(", ")) };
-        let next = interrupted::next_step(
+        let next = advice::interrupted_step(
             provider,
             self.method,
             &self.urn,

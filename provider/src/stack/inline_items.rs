@@ -3,9 +3,9 @@
 //! For example, one commit removes the `RolePolicy` named `logs`, and adds that policy to the role's `policies`. In AWS
 //! both are one policy, and the Delete comes last.
 
-use lifecycle::model::ignore_changes::IgnoreChanges;
+use lifecycle::DiffRequest;
+use lifecycle::model::IgnoreChanges;
 use lifecycle::model::shared_lists::{self, SharedList};
-use lifecycle::requests::DiffRequest;
 use value::{Map, Value};
 
 use super::{Entry, Stack};

@@ -19,14 +19,11 @@ use aws::Clients;
 use aws::cloud_control::is_generated;
 use aws::config::region::{has_region_format, is_same};
 use lifecycle::cloud::{CloudControl as _, CloudError, DEFAULT_DEADLINE, Model, Operation};
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::diagnostics::manual::Topic;
-use lifecycle::model::existence;
-use lifecycle::model::place::revealed;
+use lifecycle::diagnostics::{Pulumi, Topic};
 use lifecycle::model::row_paths::BUCKET_DOMAIN;
-use lifecycle::operations::advice;
-use lifecycle::requests::Failure;
-use lifecycle::state::entry::StateEntry;
+use lifecycle::model::{existence, revealed};
+use lifecycle::state::StateEntry;
+use lifecycle::{Failure, advice};
 use value::{Urn, Value};
 
 use super::{Entry, Stack};
@@ -225,7 +222,7 @@ impl<'a> Stack<'a> {
              An edit of the program never moves a resource to another region.\n  \
              next step: set the provider's region to {old}{way_to_move}{}{}",
             entry.id,
-            entry.type_name.as_deref().map(advice::data::loss_clause).unwrap_or_default(),
+            entry.type_name.as_deref().map(advice::loss_clause).unwrap_or_default(),
             Topic::OTHER_LOCATION
         );
         (warning, error)

@@ -4,16 +4,12 @@
 //! may have imported it, so both its identity and its properties are compared.
 
 use aws::Clients;
-use lifecycle::Lifecycle;
-use lifecycle::change::plan::{ignore, replacement};
+use lifecycle::change::{deletes_first, reset_ignored};
 use lifecycle::compare::is_equivalent;
-use lifecycle::inputs::autoname::has_generated_name;
-use lifecycle::model::place::Object;
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::model::{convert, existence, shared_lists};
-use lifecycle::requests::DiffRequest;
-use lifecycle::state::entry::Predecessor;
-use lifecycle::state::stored::StoredState;
+use lifecycle::inputs::has_generated_name;
+use lifecycle::model::{Object, ResourceType, convert, existence, shared_lists};
+use lifecycle::state::{Predecessor, StoredState};
+use lifecycle::{DiffRequest, Lifecycle};
 use value::{Map, Urn, Value};
 
 use super::steps::Steps;
@@ -91,7 +87,7 @@ impl Candidate<'_> {
         }
         Lifecycle::new(resource_type, &None, None).diff(&diff).replaces.is_empty()
             && (existence::holds_data(resource_type.cfn_type(), old.state.inputs_or_outputs())
-                || replacement::deletes_first(resource_type.resource, urn, inputs, news))
+                || deletes_first(resource_type.resource, urn, inputs, news))
     }
 
     /// Whether the original has an explicit name, which the program omits and the current resource does not have.
@@ -166,7 +162,7 @@ impl Candidate<'_> {
         let parse = || StoredState::of(resource_type, self.old.state.clone(), None);
         let before = parse();
         let (after, ..) = parse().refreshed(live);
-        let reset = ignore::reset(self.ignore_changes, &before.outputs, &after.outputs);
+        let reset = reset_ignored(self.ignore_changes, &before.outputs, &after.outputs);
         let after = reset.as_ref().unwrap_or(&after.outputs);
         let is_shared = |name: &str| {
             resource_type.resource.tags().is_some_and(|tags| tags.property == name)

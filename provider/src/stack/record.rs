@@ -2,7 +2,7 @@
 
 use lifecycle::model::existence::{self, Class};
 use lifecycle::model::writes::{MissingSnapshot, missing_snapshot};
-use lifecycle::state::entry::StateEntry;
+use lifecycle::state::StateEntry;
 use value::Map;
 
 /// The facts about a Cloud Control resource in the state that decide whether it may be lost.

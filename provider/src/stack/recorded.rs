@@ -1,8 +1,8 @@
 //! The decoded parts of a request that have marks of the stack's rules.
 
 use aws::clock;
-use lifecycle::requests::Failure;
-use lifecycle::state::entry::{InputMarks, Placement, StateEntry};
+use lifecycle::Failure;
+use lifecycle::state::{InputMarks, Placement, StateEntry};
 use value::Map;
 
 use super::ForceDestroy;

@@ -9,9 +9,9 @@ use aws::journal::Place;
 use aws::journal::shared::Caller;
 use aws::journal::uploads::Uploads;
 use aws::records::ClientRecords;
-use lifecycle::diagnostics::commands::ProviderFlags;
+use lifecycle::diagnostics::ProviderFlags;
 use lifecycle::model::shared_lists::SharedList;
-use lifecycle::records::{Namesake, Records};
+use lifecycle::{Namesake, Records};
 use metadata::view::Resource;
 use value::{Map, Urn};
 
@@ -60,7 +60,7 @@ impl RunRecords {
 }
 
 impl Records for RunRecords {
-    fn steps(&self) -> &lifecycle::step::Steps {
+    fn steps(&self) -> &lifecycle::Steps {
         &self.client.steps
     }
 

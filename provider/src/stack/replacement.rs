@@ -14,14 +14,11 @@
 use std::collections::BTreeSet;
 
 use aws::config::consent;
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::diagnostics::manual::Topic;
+use lifecycle::diagnostics::{Pulumi, Topic};
 use lifecycle::model::existence;
 use lifecycle::model::writes::missing_snapshot;
-use lifecycle::operations::advice::data;
-use lifecycle::requests::{DiffRequest, DiffResult, Failure};
-use lifecycle::state::entry::StateEntry;
-use lifecycle::step::DiffKind;
+use lifecycle::state::StateEntry;
+use lifecycle::{DiffKind, DiffRequest, DiffResult, Failure, advice};
 use value::{Map, Urn, Value};
 
 use super::data_loss::{Refusal, unreviewed};
@@ -104,7 +101,9 @@ impl Stack<'_> {
                 entry.id
             ));
         } else {
-            result.warnings.extend(data::cost(&record.type_name).map(|cost| format!("{action} this resource.{cost}")));
+            result
+                .warnings
+                .extend(advice::data_cost(&record.type_name).map(|cost| format!("{action} this resource.{cost}")));
         }
         Ok(())
     }

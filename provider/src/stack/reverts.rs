@@ -6,18 +6,14 @@
 
 use aws::clock;
 use aws::config::region::is_same;
-use lifecycle::change::plan::replacement::deletes_first;
+use lifecycle::change::deletes_first;
 use lifecycle::cloud::CloudControl as _;
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::diagnostics::manual::Topic;
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::existence;
-use lifecycle::model::requests::{CheckResult, Code};
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::operations::advice::collision;
-use lifecycle::records::Namesake;
-use lifecycle::requests::{CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, UpdateRequest};
-use lifecycle::state::entry::{Predecessor, StateEntry};
+use lifecycle::diagnostics::{Pulumi, Secrets, Topic};
+use lifecycle::model::{ResourceType, existence};
+use lifecycle::state::{Predecessor, StateEntry};
+use lifecycle::{
+    CheckResult, Code, CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, Namesake, UpdateRequest, advice,
+};
 use value::{Map, Urn};
 
 use super::original::{self, Candidate};
@@ -222,7 +218,7 @@ impl Stack<'_> {
                 Revert::TakeBack => return Ok(Some(old.clone())),
                 Revert::Refuse(obstacle) => obstacle,
             };
-            let import = collision::import(Some(resource_type.resource), &old.id, current);
+            let import = advice::import_step(Some(resource_type.resource), &old.id, current);
             let step = if matches!(obstacle, Obstacle::Unproven | Obstacle::Changed) {
                 format!(
                     "run:\n    {}\n  If that fails too and it is yours, {import}",
@@ -274,7 +270,7 @@ impl Stack<'_> {
                  If {0} still exists because that run failed, a later run may delete it with its data.\n  \
                  next step: if you revert the program to return to {0}, also {1}.",
                 original.id,
-                collision::import(None, &original.id, "")
+                advice::import_step(None, &original.id, "")
             )
         };
         let warnings = earlier.iter().filter(|original| entry.holds_data(&original.state)).map(warning).collect();

@@ -16,7 +16,7 @@
 
 use aws::partition::Partition;
 use lifecycle::model::existence;
-use lifecycle::state::entry::StateEntry;
+use lifecycle::state::StateEntry;
 use metadata::view::Resource;
 
 use super::location::own_arn;

@@ -4,11 +4,9 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use lifecycle::model::place::lookup;
-use lifecycle::model::requests::CheckFailure;
-use lifecycle::records::Namesake;
-use lifecycle::state::entry::Predecessor;
-use lifecycle::step::DiffKind;
+use lifecycle::model::lookup;
+use lifecycle::state::Predecessor;
+use lifecycle::{CheckFailure, DiffKind, Namesake};
 use metadata::view::Resource;
 use value::{Map, Urn};
 
@@ -164,7 +162,7 @@ impl Step {
 /// The steps of one provider process.
 #[derive(Default)]
 pub(super) struct Steps {
-    by_urn: lifecycle::step::Steps<Step>,
+    by_urn: lifecycle::Steps<Step>,
     table: Mutex<Table>,
 }
 

@@ -1,11 +1,9 @@
-//! Asks the user about the [stored items](lifecycle::state::stored::listed) of a shared list that the program lacks.
+//! Asks the user about the [stored items](UnverifiedItem) of a shared list that the program lacks.
 
 use aws::config::{Frontend, UNLISTED_ITEMS};
-use lifecycle::diagnostics::commands::{Argument, Pulumi};
-use lifecycle::diagnostics::manual::Topic;
-use lifecycle::model::ignore_changes::IgnoreChanges;
-use lifecycle::state::entry::StateEntry;
-use lifecycle::state::stored::listed::Item;
+use lifecycle::diagnostics::{Argument, Pulumi, Topic};
+use lifecycle::model::IgnoreChanges;
+use lifecycle::state::{StateEntry, UnverifiedItem};
 use sha2::{Digest as _, Sha256};
 use value::{Map, Urn};
 
@@ -92,8 +90,8 @@ impl Stack<'_> {
 }
 
 /// The key of an item's answer, as in `api-logs-1a2b3c`. It omits the stack, so that a project can answer for all.
-fn key(urn: &Urn, item: &Item<'_>) -> String {
-    let Item { list, entry, index, list_length } = *item;
+fn key(urn: &Urn, item: &UnverifiedItem<'_>) -> String {
+    let UnverifiedItem { list, entry, index, list_length } = *item;
     let identity =
         if list.has_public_key(entry) { list.key(entry).id().to_owned() } else { format!("{index}/{list_length}") };
     let resource = urn.as_str().splitn(3, "::").last().unwrap_or_default();

@@ -1,8 +1,6 @@
 //! Check reports a finding only if the old inputs did not have it.
 
-use lifecycle::Absence;
-use lifecycle::model::requests::Settings;
-use lifecycle::requests::CheckRequest;
+use lifecycle::{Absence, CheckRequest, Settings};
 use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;

@@ -3,14 +3,10 @@
 use aws::cloud_control::api::Mutation;
 use aws::cloud_control::failure::{Context, Location};
 use aws::cloud_control::retry::{self, Retry};
-use lifecycle::change::plan::Plan;
-use lifecycle::cloud::classify::ErrorClass;
-use lifecycle::cloud::event::{Event, Hook, Status};
-use lifecycle::cloud::{CloudError, CloudErrorKind, CreateFailure};
-use lifecycle::model::requests::Code;
-use lifecycle::operations::advice;
-use lifecycle::operations::advice::collision::Facts;
-use lifecycle::requests::CreateRequest;
+use lifecycle::advice::{self, CollisionFacts};
+use lifecycle::change::Plan;
+use lifecycle::cloud::{CloudError, CloudErrorKind, CreateFailure, ErrorClass, Event, Hook, Status};
+use lifecycle::{Code, CreateRequest};
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
 use metadata::view::Resource;
@@ -73,7 +69,7 @@ fn creates() {
         (lost(), json!({ "name": { "$secret": "a" }, "n": 7 }), unknown),
         (CloudError::new(CloudErrorKind::NotStarted, "m"), named(), "run the command again".to_owned()),
     ] {
-        let text = advice::create(thing(), &urn("thing"), &props(inputs), &error, &Facts::default());
+        let text = advice::create(thing(), &urn("thing"), &props(inputs), &error, &CollisionFacts::default());
         assert_eq!(next_step(&text), Some(expected), "{error:?}");
     }
 }
@@ -97,7 +93,13 @@ fn permissions_are_advised_only_for_a_reported_denial() {
     ] {
         for code in ["AccessDenied", "GeneralServiceException"] {
             let error = failed(code, &message, Vec::new());
-            let next = next_step(&advice::create(thing(), &urn("thing"), &props(json!({})), &error, &Facts::default()));
+            let next = next_step(&advice::create(
+                thing(),
+                &urn("thing"),
+                &props(json!({})),
+                &error,
+                &CollisionFacts::default(),
+            ));
             assert!(next.as_deref().unwrap_or("none").starts_with(expected), "{message}: {next:?}");
         }
     }
@@ -116,8 +118,9 @@ fn interrupted_creates() {
     for (kind, before) in [(CloudErrorKind::TimedOut, longer), (CloudErrorKind::Canceled, "")] {
         let inputs = props(json!({ "name": "a", "n": 7 }));
         let error = |kept| CloudError { kept, ..CloudError::new(kind.clone(), "m") };
-        let create =
-            |kept| next_step(&advice::create(thing(), &urn("thing"), &inputs, &error(kept), &Facts::default()));
+        let create = |kept| {
+            next_step(&advice::create(thing(), &urn("thing"), &inputs, &error(kept), &CollisionFacts::default()))
+        };
         assert_eq!(create(true), Some(format!("{before}{resume}")));
         assert_eq!(create(false), Some(format!("{before}{look}")));
         let partly = advice::partly_created(thing(), &urn("thing"), &error(false));
@@ -130,7 +133,7 @@ fn interrupted_creates() {
             "Update" => advice::unsettled_update(thing(), &Plan::default(), &urn("thing"), &error),
             _ => advice::delete(thing(), &urn("thing"), "a|7", false, &error),
         };
-        let shutdown_advice = advice::interrupted::next_step(
+        let shutdown_advice = advice::interrupted_step(
             &Default::default(),
             operation,
             urn("thing").as_str(),
@@ -241,7 +244,7 @@ fn rejected_properties_use_program_names() {
     ] {
         for code in ["ValidationException", "ValidationError"] {
             let error = failed(code, message, Vec::new());
-            let text = advice::create(thing(), &urn("thing"), &props(json!({})), &error, &Facts::default());
+            let text = advice::create(thing(), &urn("thing"), &props(json!({})), &error, &CollisionFacts::default());
             assert_eq!(next_step(&text).as_ref(), Some(&expected), "{message}");
         }
     }
@@ -263,7 +266,7 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
     let mut missing = Vec::new();
     for (class, policy, codes) in groups {
         let blame = blame(class);
-        let grpc = format!("{:?}", lifecycle::cloud::status::for_class(class));
+        let grpc = format!("{:?}", lifecycle::cloud::status_for_class(class));
         let codes: Vec<String> = codes.iter().map(|code| format!("`{code}`")).collect();
         let listed = codes.join(", ").replace("`any other`", "any other");
         let (start, status) = (format!("| {listed} | {blame} | {policy} | "), format!("| {} |", screaming(&grpc)));
@@ -307,7 +310,9 @@ fn failed(code: &str, message: &str, hooks: Vec<Hook>) -> CloudError {
 #[test]
 fn failed_hook_decides_the_next_step() {
     let hook = Hook { status: "HOOK_COMPLETE_FAILED".to_owned(), ..Hook::default() };
-    let step = |error| next_step(&advice::create(thing(), &urn("thing"), &props(json!({})), &error, &Facts::default()));
+    let step = |error| {
+        next_step(&advice::create(thing(), &urn("thing"), &props(json!({})), &error, &CollisionFacts::default()))
+    };
     let expected = Some("meet the rule of the hook above, or ask the hook's owner for an exception".to_owned());
     assert_eq!(step(failed("ValidationException", "blocked", vec![hook])), expected);
     assert_ne!(step(failed("ValidationException", "blocked. Hook failures: quoted", Vec::new())), expected);
@@ -317,7 +322,13 @@ fn failed_hook_decides_the_next_step() {
 fn error_messages(code: &str) -> [String; 4] {
     let error = service_error(code, "m");
     [
-        advice::create(thing(), &urn("thing"), &props(json!({ "name": "a", "n": 7 })), &error, &Facts::default()),
+        advice::create(
+            thing(),
+            &urn("thing"),
+            &props(json!({ "name": "a", "n": 7 })),
+            &error,
+            &CollisionFacts::default(),
+        ),
         advice::read(thing(), "a|7", &error),
         advice::unsettled_update(
             generated::resource("aws-native:iam:Role").unwrap(),

@@ -2,12 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle::Lifecycle;
-use lifecycle::inputs::validate::Schema;
+use lifecycle::inputs::Schema;
+use lifecycle::model::Object;
 use lifecycle::model::convert::to_cfn;
-use lifecycle::model::place::Object;
-use lifecycle::model::requests::{CheckResult, Settings};
-use lifecycle::requests::CheckRequest;
+use lifecycle::{CheckRequest, CheckResult, Lifecycle, Settings};
 use lowering::compat::baseline::Baseline;
 use lowering::compat::behavior::Behavior;
 use lowering::compat::changes::{Base, Changes, Impact, Review};

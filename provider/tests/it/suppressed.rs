@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle::state::refresh::refresh;
+use lifecycle::state::refresh;
 use protocol::codec::{DecodeOptions, EncodeOptions, decode, encode};
 use serde_json::Value as Json;
 use value::Map;

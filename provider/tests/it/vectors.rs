@@ -3,12 +3,9 @@
 use aws::cloud_control::api::{Mutation, RequestError};
 use aws::cloud_control::failure::{Context, Location};
 use aws::cloud_control::retry::{Retry, verdict};
-use lifecycle::cloud::CloudError;
-use lifecycle::cloud::error::CloudErrorKind;
-use lifecycle::cloud::event::{Event, Status};
-use lifecycle::compare::transforms::evaluate::evaluate;
-use lifecycle::compare::transforms::split;
-use lifecycle::model::requests::Code;
+use lifecycle::Code;
+use lifecycle::cloud::{CloudError, CloudErrorKind, Event, Status};
+use lifecycle::compare::{evaluate_transform, transform_alternatives};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
 use proptest::test_runner::TestRunner;
@@ -82,7 +79,7 @@ fn handler_codes_are_retried_or_reported_by_class() {
         );
         assert_eq!(error.kind, CloudErrorKind::Service { code: code.clone() });
         // The service accepted the delete, so the resource may have changed.
-        assert_eq!(lifecycle::cloud::status::code(&CloudError { accepted: true, ..error }), Code::Unknown, "{code}");
+        assert_eq!(lifecycle::cloud::status_code(&CloudError { accepted: true, ..error }), Code::Unknown, "{code}");
     }
 }
 
@@ -135,12 +132,13 @@ fn transforms() -> Vec<Transform> {
 fn transforms_match_the_vectors() {
     let mut seen = 0;
     for Transform { expression, cases } in transforms() {
-        let alternatives = split::alternatives(&expression);
+        let alternatives = transform_alternatives(&expression);
         let [alternative] = alternatives.as_slice() else { panic!("{expression}") };
         for case in cases.into_iter().filter(|case| !case.partial) {
             seen += 1;
             let props = case.on.as_object().unwrap();
-            let found = evaluate(&alternative.text, props).unwrap_or_else(|_| panic!("cannot read {expression}"));
+            let found =
+                evaluate_transform(&alternative.text, props).unwrap_or_else(|_| panic!("cannot read {expression}"));
             let expected = case.value.clone().or(case.pattern.clone().map(Json::String));
             let is_same = same(found.as_ref(), expected.as_ref());
             assert!(is_same, "{expression} on {} evaluates to {found:?}", case.on);
@@ -189,13 +187,13 @@ fn transforms_terminate_on_arbitrary_input() {
     let transforms = transforms();
     let mut runner = TestRunner::deterministic();
     for Transform { expression, cases } in &transforms {
-        let alternatives = split::alternatives(expression);
+        let alternatives = transform_alternatives(expression);
         let names = cases.iter().filter_map(|case| case.on.as_object()).flat_map(|props| props.keys());
         let names: std::collections::BTreeSet<&String> = names.collect();
         for _ in 0..16 {
             let mut odd = || odd_value().new_tree(&mut runner).unwrap().current();
             let props = names.iter().map(|name| ((*name).clone(), odd())).collect();
-            assert!(evaluate(&alternatives[0].text, &props).is_ok(), "{expression} on {props:?}");
+            assert!(evaluate_transform(&alternatives[0].text, &props).is_ok(), "{expression} on {props:?}");
         }
     }
 }
@@ -208,11 +206,11 @@ fn every_schema_transform_has_a_vector_or_parses() {
     let mut count = 0;
     for resource in generated::resources() {
         for (path, expression) in resource.property_transforms() {
-            for alternative in split::alternatives(expression) {
+            for alternative in transform_alternatives(expression) {
                 count += 1;
                 let plain = |text: &str| text.replace("\\/", "/");
                 let found = known.iter().any(|known| plain(known) == plain(&alternative.text));
-                let parses = || evaluate(&alternative.text, &serde_json::Map::new()).is_ok();
+                let parses = || evaluate_transform(&alternative.text, &serde_json::Map::new()).is_ok();
                 let is_handled = found || parses() || MALFORMED.iter().any(|text| *text == plain(&alternative.text));
                 assert!(is_handled, "{} {path}: {}", resource.cfn_type(), alternative.text);
             }

@@ -19,7 +19,7 @@ fn unsupported_types_match_generator_skips() {
             Some(format!("{token}\t{type_name}\t{reason}"))
         })
         .collect();
-    let table: Vec<_> = lifecycle::diagnostics::unsupported_types::all().collect();
+    let table: Vec<_> = lifecycle::diagnostics::unsupported_types().collect();
     let found: BTreeSet<String> =
         table.iter().map(|row| format!("{}\t{}\t{}", row.token, row.cfn_type, row.reason)).collect();
     let missing: Vec<_> = expected.difference(&found).cloned().collect();

@@ -1,10 +1,8 @@
 //! Checks input validation against independent test vectors.
 
 use cfn::bundle::Bundle;
-use lifecycle::Lifecycle;
-use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::Settings;
-use lifecycle::requests::CheckRequest;
+use lifecycle::inputs::Schema;
+use lifecycle::{CheckRequest, Lifecycle, Settings};
 use serde_json::Value as Json;
 use value::{Map, Urn};
 

@@ -16,8 +16,7 @@
 //! times would depend on the local clock. Any caller's delete has the same effect. Resending an update is safe, because
 //! a patch that no longer applies is recomputed.
 
-use lifecycle::cloud::codes::Conflict;
-use lifecycle::cloud::event::Event;
+use lifecycle::cloud::{Conflict, Event};
 
 use super::api::Mutation;
 
@@ -116,7 +115,7 @@ pub(super) fn by_requests(
 
 #[cfg(test)]
 mod tests {
-    use lifecycle::cloud::event::Status;
+    use lifecycle::cloud::Status;
 
     use super::*;
 

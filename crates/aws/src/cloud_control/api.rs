@@ -4,11 +4,8 @@
 
 use std::fmt;
 
-use lifecycle::cloud::ending::Ending;
-use lifecycle::cloud::error::CloudErrorKind;
-use lifecycle::cloud::event::Event;
 use lifecycle::cloud::message_patterns::{REDIRECTED, contains_any};
-use lifecycle::cloud::{Redacted, codes};
+use lifecycle::cloud::{CloudErrorKind, Ending, Event, Redacted, is_not_found};
 
 /// A mutating call with its JSON document, which `Debug` omits.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -135,7 +132,7 @@ impl RequestError {
     /// Whether AWS reported that the resource does not exist. A bare HTTP 404 does not count.
     pub fn is_gone(&self) -> bool {
         match self.code() {
-            Some(code) if codes::is_not_found(code) => true,
+            Some(code) if is_not_found(code) => true,
             Some("TypeNotFoundException") | None => false,
             // Some types wrap the handler's NotFound in another exception.
             Some(_) => handler_code(&self.message) == Some("NotFound"),

@@ -2,10 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::ending::Ending;
-use lifecycle::cloud::error::CloudErrorKind;
-use lifecycle::cloud::event::{Event, Status};
-use lifecycle::cloud::{CloudControl as _, Operation};
+use lifecycle::cloud::{CloudControl as _, CloudErrorKind, Ending, Event, Operation, Status};
 use serde_json::Value as Json;
 use tokio::time::{Instant, sleep_until, timeout};
 use uuid::Uuid;

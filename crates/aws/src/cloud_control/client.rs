@@ -6,12 +6,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use lifecycle::cloud::ending::Ending;
-use lifecycle::cloud::error::{CloudError, CloudErrorKind, CreateFailure, UpdateFailure};
-use lifecycle::cloud::receipt::{Receipt, RecordedCreate};
-use lifecycle::cloud::{CloudControl, Created, Model, Operation};
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{
+    CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Ending, Model, Operation, Receipt,
+    RecordedCreate, UpdateFailure,
+};
+use lifecycle::diagnostics::Secrets;
+use lifecycle::state::Outline;
 use metadata::view::{Operation as Handler, Resource};
 use serde_json::Value as Json;
 use tokio::time::Instant;

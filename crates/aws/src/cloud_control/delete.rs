@@ -1,9 +1,8 @@
 //! Deletes resources, except those that the stack is not known to own.
 
-use lifecycle::cloud::codes::Conflict;
-use lifecycle::cloud::ending::{Cause, Ending};
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl as _, CloudError, CloudErrorKind, Operation};
+use lifecycle::cloud::{
+    Cause, CloudControl as _, CloudError, CloudErrorKind, Conflict, Ending, Operation, RecordedCreate,
+};
 use metadata::view::Operation as Handler;
 use tokio::time::Instant;
 

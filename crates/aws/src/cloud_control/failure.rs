@@ -4,8 +4,7 @@
 
 use std::fmt::Write as _;
 
-use lifecycle::cloud::error::{CloudError, CloudErrorKind, Report};
-use lifecycle::cloud::event::{Event, Hook};
+use lifecycle::cloud::{CloudError, CloudErrorKind, Event, Hook, Report};
 
 use super::api::RequestError;
 
@@ -139,7 +138,7 @@ pub(crate) fn seconds(duration: std::time::Duration) -> String {
 
 #[cfg(test)]
 mod tests {
-    use lifecycle::cloud::event::Status;
+    use lifecycle::cloud::Status;
 
     use super::*;
 

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::pin::Pin;
 use std::sync::{Mutex, PoisonError};
 
-use lifecycle::cloud::event::Event;
+use lifecycle::cloud::Event;
 
 /// The severity of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,10 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::codes::Conflict;
-use lifecycle::cloud::ending::Ending;
-use lifecycle::cloud::error::{CloudError, CloudErrorKind};
-use lifecycle::cloud::event::Event;
+use lifecycle::cloud::{CloudError, CloudErrorKind, Conflict, Ending, Event};
 
 use super::api::RequestError;
 use super::create::ownership::{ReportedResource, is_same_resource};

@@ -2,8 +2,7 @@
 
 use std::sync::Arc;
 
-use lifecycle::cloud::Operation;
-use lifecycle::cloud::common_codes::Kind;
+use lifecycle::cloud::{CommonCode, Operation};
 use tokio::time::{Instant, sleep};
 
 use super::api::Api;
@@ -72,7 +71,7 @@ impl<A: Api> Client<A> {
                     awaiter.observe(event);
                 }
                 Err(error) => {
-                    is_throttled = error.code().is_some_and(|code| Kind::of(code) == Kind::Throttled);
+                    is_throttled = error.code().is_some_and(|code| CommonCode::of(code) == CommonCode::Throttled);
                     awaiter.poll_failed(error, polled_at.elapsed());
                 }
             }

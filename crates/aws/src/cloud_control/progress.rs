@@ -4,8 +4,8 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::event::Event;
-use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::cloud::Event;
+use lifecycle::diagnostics::Secrets;
 
 use super::failure::seconds;
 
@@ -78,7 +78,7 @@ pub(super) fn one_line(text: String) -> String {
 
 #[cfg(test)]
 mod tests {
-    use lifecycle::cloud::event::Status;
+    use lifecycle::cloud::Status;
     use value::Value;
 
     use super::*;

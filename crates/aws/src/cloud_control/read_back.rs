@@ -2,9 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::codes::handler_code;
-use lifecycle::cloud::error::{CloudError, CloudErrorKind};
-use lifecycle::cloud::{Created, Model, Operation};
+use lifecycle::cloud::{CloudError, CloudErrorKind, Created, Model, Operation, handler_code};
 use metadata::view::Resource;
 use tokio::time::{Instant, sleep, timeout};
 

@@ -3,10 +3,7 @@
 use std::pin::pin;
 use std::time::Duration;
 
-use lifecycle::cloud::codes::handler_code;
-use lifecycle::cloud::ending::Ending;
-use lifecycle::cloud::event::Event;
-use lifecycle::cloud::{CloudControl as _, Operation};
+use lifecycle::cloud::{CloudControl as _, Ending, Event, Operation, handler_code};
 use metadata::view::Operation as Handler;
 use tokio::time::{Instant, sleep_until};
 

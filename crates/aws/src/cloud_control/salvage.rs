@@ -7,7 +7,7 @@ use std::time::SystemTime;
 
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
-use lifecycle::cloud::event::{Event, Hook, Status};
+use lifecycle::cloud::{Event, Hook, Status};
 use serde_json::{Map, Value as Json};
 
 /// Extracts the event, skipping mistyped fields. The response to a submission needs only a request token.

@@ -2,9 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::Operation;
-use lifecycle::cloud::ending::Ending;
-use lifecycle::cloud::event::Status;
+use lifecycle::cloud::{Ending, Operation, Status};
 use metadata::view::Operation as Handler;
 use tokio::time::{Instant, sleep};
 

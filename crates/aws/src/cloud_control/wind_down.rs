@@ -6,7 +6,7 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::event::Event;
+use lifecycle::cloud::Event;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::api::{Api, Mutation};

@@ -1,6 +1,6 @@
 //! Parses `autoNaming`.
 
-use lifecycle::model::requests::AutoNamingSettings;
+use lifecycle::AutoNamingSettings;
 
 use super::error::ConfigError;
 use super::parse::Reader;

@@ -2,7 +2,7 @@
 //!
 //! The engine does not check a provider that it loads from state, so safety must not depend on these checks.
 
-use lifecycle::model::requests::CheckFailure;
+use lifecycle::CheckFailure;
 use value::{Map, Value};
 
 use super::parse::Reader;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle::model::requests::ChangeKind;
+use lifecycle::ChangeKind;
 use value::{Map, Value};
 
 use super::parse::Reader;

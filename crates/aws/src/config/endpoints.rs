@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle::diagnostics::suggest;
+use lifecycle::diagnostics::closest;
 use value::{Map, Value};
 
 use super::ConfigError;
@@ -81,7 +81,7 @@ fn service_id(service: &str) -> Result<String, ConfigError> {
     }
     // Short names are similar by coincidence: `sns` is not a typo of `sts`.
     let long_names = SERVICES.into_iter().filter(|name| name.len() > 4 && *name != lower);
-    match suggest::closest(&lower, long_names) {
+    match closest(&lower, long_names) {
         Some(suggestion) if !SERVICES.contains(&lower.as_str()) => {
             Err(shape_error(&format!("unknown service {service:?}; did you mean {suggestion:?}?")))
         }

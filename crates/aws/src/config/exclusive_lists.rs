@@ -1,6 +1,6 @@
 //! Parses `exclusiveLists`.
 
-use lifecycle::diagnostics::suggest;
+use lifecycle::diagnostics::closest;
 use lifecycle::model::shared_lists;
 
 use super::ConfigError;
@@ -26,7 +26,7 @@ fn resolve(name: &str) -> Option<&'static str> {
 fn unknown(index: usize, name: &str) -> ConfigError {
     let mut types: Vec<_> = shared_lists::all().iter().map(|list| list.cfn_type).collect();
     types.dedup();
-    let next_step = match suggest::closest(&name.replacen("aws-native", "AWS", 1), types.iter().copied()) {
+    let next_step = match closest(&name.replacen("aws-native", "AWS", 1), types.iter().copied()) {
         Some(closest) => format!("did you mean {closest}?"),
         None => format!("use one of {}", types.join(", ")),
     };

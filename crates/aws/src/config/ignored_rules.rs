@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle::change::kept::KEPT_VALUE_RULE;
-use lifecycle::inputs::validate::rules::UNREADABLE_RULE;
+use lifecycle::change::KEPT_VALUE_RULE;
+use lifecycle::inputs::UNREADABLE_RULE;
 use value::{Map, Urn};
 
 use super::{ConfigError, parse};

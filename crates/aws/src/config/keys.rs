@@ -25,8 +25,7 @@
 //! - `defaultTags` as a plain map, `cloudcontrolapi` in `endpoints`, and keys in snake case such as `auto_trim`.
 //! - `defaultTags` for the types that only this provider tags, so it removes those tags.
 
-use lifecycle::diagnostics::commands::{Argument, Pulumi};
-use lifecycle::diagnostics::suggest;
+use lifecycle::diagnostics::{Argument, Pulumi};
 use value::{Map, Value};
 
 /// Every setting. The package schema has the same keys, for stack configuration and for explicit providers.
@@ -206,7 +205,7 @@ pub(crate) fn is_engine_key(key: &str) -> bool {
 
 /// The known key that `key` most likely means, when one is close enough.
 pub(crate) fn closest(key: &str) -> Option<&'static str> {
-    suggest::closest(key, KEYS.iter().copied())
+    lifecycle::diagnostics::closest(key, KEYS.iter().copied())
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle::model::requests::Settings;
+use lifecycle::Settings;
 use value::{Map, Urn};
 
 pub use account_guard::AccountGuard;

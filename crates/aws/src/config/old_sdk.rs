@@ -6,11 +6,12 @@ use value::Map;
 /// This version changed the case of acronyms in the names of types and properties.
 const FIRST_WITH_CURRENT_NAMES: Version = Version::new(0, 72, 0);
 
-/// It is not an error, because a program that uses none of the renamed properties works.
-pub fn warning(args: &Map) -> Option<String> {
-    of_version(&Version::parse(args.get("version")?.as_str()?.trim_start_matches('v')).ok()?)
+/// The version of the SDK that has supplied a provider's arguments.
+pub fn version(args: &Map) -> Option<Version> {
+    Version::parse(args.get("version")?.as_str()?.trim_start_matches('v')).ok()
 }
 
+/// It is not an error, because a program that uses none of the renamed properties works.
 pub fn of_version(version: &Version) -> Option<String> {
     (*version < FIRST_WITH_CURRENT_NAMES).then(|| {
         format!(

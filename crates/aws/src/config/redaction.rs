@@ -1,7 +1,7 @@
 //! Keeps the secrets in the provider's settings out of messages, in every spelling in which one can repeat them.
 
-use lifecycle::diagnostics::redact::{self, Secrets};
-use lifecycle::model::requests::CheckFailure;
+use lifecycle::CheckFailure;
+use lifecycle::diagnostics::{Secrets, json_document};
 use value::{Map, Value};
 
 use super::{check, keys, protection, region};
@@ -30,7 +30,7 @@ pub fn credentials(settings: &Map) -> Map {
     let is_credential = |(key, value): &(&String, &Value)| match (key.as_str(), value.as_str()) {
         ("secretKey" | "token", text) => text.is_some_and(|text| !text.is_empty()),
         _ if !key.starts_with("assumeRole") => false,
-        (_, Some(text)) => redact::document(text).is_some_and(|it| has_field(&value::json::from_json(&it))),
+        (_, Some(text)) => json_document(text).is_some_and(|it| has_field(&value::json::from_json(&it))),
         (_, None) => has_field(value),
     };
     settings.iter().filter(is_credential).map(|(key, value)| (key.clone(), Value::secret(value.clone()))).collect()
@@ -90,7 +90,7 @@ fn visit(key: &str, value: &Value, is_secret: bool, found: &mut Vec<String>) {
         Value::Number(number) if is_secret => found.push(number.to_string()),
         Value::String(string) if is_secret => {
             // SDKs and the stack's configuration send a compound setting as JSON.
-            if let Some(document) = redact::document(string) {
+            if let Some(document) = json_document(string) {
                 visit(key, &value::json::from_json(&document), true, found);
             }
             found.extend([string.clone(), string.trim().to_owned()]);

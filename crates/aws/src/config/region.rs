@@ -1,6 +1,6 @@
 //! Region names: their format and likely typos.
 
-use lifecycle::diagnostics::commands::{Argument, Pulumi};
+use lifecycle::diagnostics::{Argument, Pulumi};
 use value::Map;
 
 use super::ConfigError;

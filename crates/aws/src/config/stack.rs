@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, PoisonError};
 
-use lifecycle::diagnostics::commands::{Argument, ProviderFlags};
+use lifecycle::diagnostics::{Argument, ProviderFlags};
 use value::{Map, Urn};
 
 use super::consent::Consents;

@@ -1,6 +1,6 @@
 //! Parses `defaultTags` and `ignoreTags`.
 
-use lifecycle::model::tags::{DefaultTags, TagRules, is_managed};
+use lifecycle::model::{DefaultTags, TagRules, is_managed_tag};
 use value::{Map, Value};
 
 use super::parse::Reader;
@@ -22,7 +22,7 @@ pub(super) fn defaults(reader: &Reader<'_>) -> Result<DefaultTags, ConfigError> 
         if key.is_empty() {
             return Err(ConfigError::Tags { key: "defaultTags", reason: "a tag key is empty".to_owned() });
         }
-        if is_managed(key) {
+        if is_managed_tag(key) {
             let reason = format!("{key}: the aws: prefix is reserved; rename or remove this tag");
             return Err(ConfigError::Tags { key: "defaultTags", reason });
         }

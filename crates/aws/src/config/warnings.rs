@@ -1,6 +1,6 @@
 //! Warnings about provider settings that are suspicious but not errors.
 
-use lifecycle::diagnostics::suggest;
+use lifecycle::diagnostics::closest;
 use value::Map;
 
 use super::parse::Reader;
@@ -16,7 +16,7 @@ pub fn warnings(news: &Map) -> Vec<String> {
         let names = objects.iter().flat_map(Map::keys);
         let is_known = |name: &str| known.iter().any(|known| keys::is_spelling(name, known));
         let unknown = names.filter(|name| !is_known(name) && !keys::is_engine_key(name));
-        warnings.extend(unknown.map(|name| match suggest::closest(name, known.iter().copied()) {
+        warnings.extend(unknown.map(|name| match closest(name, known.iter().copied()) {
             Some(suggestion) => format!("{key}: ignoring unknown property {name:?}; did you mean {suggestion:?}?"),
             None => format!("{key}: ignoring unknown property {name:?}; known properties are {}", known.join(", ")),
         }));

@@ -12,8 +12,8 @@ use aws_smithy_runtime_api::client::interceptors::Intercept;
 use aws_smithy_runtime_api::client::interceptors::context::BeforeTransmitInterceptorContextRef;
 use aws_smithy_runtime_api::client::runtime_components::RuntimeComponents;
 use aws_smithy_types::config_bag::ConfigBag;
-use lifecycle::cloud::common_codes::Kind;
-use lifecycle::diagnostics::hints::CHECK_NETWORK;
+use lifecycle::cloud::CommonCode;
+use lifecycle::diagnostics::CHECK_NETWORK;
 use tokio::sync::Notify;
 
 use super::diagnosis::MissingCredentials;
@@ -148,18 +148,20 @@ impl Session {
 
 /// Returns the next step for an STS error, and whether the credentials are its cause.
 fn next_step(code: &str, response: Option<&HttpResponse>, purpose: Purpose) -> (String, bool) {
-    let (next, credentials) = match Kind::of(code) {
-        Kind::Throttled => (TRY_AGAIN, false),
+    let (next, credentials) = match CommonCode::of(code) {
+        CommonCode::Throttled => (TRY_AGAIN, false),
         _ if response.is_some_and(|response| response.status().is_server_error()) => (TRY_AGAIN, false),
-        Kind::Credentials | Kind::Signature => return (rejection::next_step(code, response), true),
-        Kind::Denied if purpose == Purpose::Operation => ("a policy denies sts:GetCallerIdentity; allow it", true),
-        Kind::Denied => (
+        CommonCode::Credentials | CommonCode::Signature => return (rejection::next_step(code, response), true),
+        CommonCode::Denied if purpose == Purpose::Operation => {
+            ("a policy denies sts:GetCallerIdentity; allow it", true)
+        }
+        CommonCode::Denied => (
             "a policy denies sts:GetCallerIdentity; allow it, or set skipCredentialsValidation and remove the \
              account lists",
             true,
         ),
-        Kind::RegionDisabled => (USE_ANOTHER_REGION, false),
-        Kind::Other => ("check the credentials and the STS endpoint", true),
+        CommonCode::RegionDisabled => (USE_ANOTHER_REGION, false),
+        CommonCode::Other => ("check the credentials and the STS endpoint", true),
     };
     (next.to_owned(), credentials)
 }
@@ -196,7 +198,7 @@ where
 #[cfg(test)]
 mod tests {
     use aws_smithy_types::body::SdkBody;
-    use lifecycle::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
+    use lifecycle::diagnostics::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
 
     use super::*;
 

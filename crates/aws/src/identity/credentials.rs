@@ -3,7 +3,7 @@
 use std::error::Error as StdError;
 
 use aws_credential_types::provider::error::CredentialsError;
-use lifecycle::diagnostics::hints::RENEW_CREDENTIALS;
+use lifecycle::diagnostics::RENEW_CREDENTIALS;
 
 use super::diagnosis::MissingCredentials;
 use crate::causes::{causes, root};

@@ -6,8 +6,8 @@ use aws_smithy_runtime_api::client::interceptors::context::BeforeDeserialization
 use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
 use aws_smithy_runtime_api::client::runtime_components::RuntimeComponents;
 use aws_smithy_types::config_bag::ConfigBag;
-use lifecycle::cloud::common_codes::Kind;
-use lifecycle::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
+use lifecycle::cloud::CommonCode;
+use lifecycle::diagnostics::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
 
 use crate::config::{Configuration, Credentials, region};
 use crate::partition::Partition;
@@ -69,7 +69,7 @@ impl Intercept for Signer {
 pub(crate) fn next_step(code: &str, response: Option<&HttpResponse>) -> String {
     match response.and_then(|response| response.extension::<Signer>()) {
         Some(signer) => signer.next_step(code),
-        None if Kind::of(code) == Kind::Signature => CHECK_SIGNATURE.to_owned(),
+        None if CommonCode::of(code) == CommonCode::Signature => CHECK_SIGNATURE.to_owned(),
         None => RENEW_CREDENTIALS.to_owned(),
     }
 }
@@ -98,7 +98,7 @@ impl Signer {
                 "AWS does not know the credentials in {region}; check that the access key is active, has its session \
                  token if it is temporary, and belongs to the partition `{partition}`"
             ),
-            _ if Kind::of(code) == Kind::Signature => CHECK_SIGNATURE.to_owned(),
+            _ if CommonCode::of(code) == CommonCode::Signature => CHECK_SIGNATURE.to_owned(),
             _ if self.keys_are_settings => {
                 "renew the credentials in the settings `accessKey`, `secretKey` and `token`".to_owned()
             }

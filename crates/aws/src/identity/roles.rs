@@ -7,10 +7,8 @@ use aws_credential_types::provider::error::CredentialsError;
 use aws_sdk_sts::config::http::HttpResponse;
 use aws_sdk_sts::error::{ProvideErrorMetadata, SdkError};
 use aws_sdk_sts::types::{PolicyDescriptorType, Tag};
-use lifecycle::cloud::common_codes::Kind;
-use lifecycle::diagnostics::commands::aws_for_profile;
-use lifecycle::diagnostics::hints::CHECK_NETWORK;
-use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::cloud::CommonCode;
+use lifecycle::diagnostics::{CHECK_NETWORK, Secrets, aws_for_profile};
 use uuid::Uuid;
 use value::{Map, Value};
 
@@ -188,16 +186,18 @@ enum Method {
 const NEW_TOKEN: &str = "get a new web identity token, then retry";
 
 fn next_step(code: &str, origin: &Origin, method: Method, response: Option<&HttpResponse>) -> String {
-    match (Kind::of(code), method) {
-        (Kind::Throttled, _) => TRY_AGAIN.to_owned(),
-        (Kind::RegionDisabled, _) => USE_ANOTHER_REGION.to_owned(),
-        (Kind::Credentials | Kind::Signature, Method::Credentials) => rejection::next_step(code, response),
-        (Kind::Credentials | Kind::Signature, Method::Token) => origin.edit(NEW_TOKEN),
-        (Kind::Credentials | Kind::Signature, Method::TokenFile) => NEW_TOKEN.to_owned(),
-        (Kind::Denied, Method::Credentials) => origin.denial("check the role's trust policy and external id"),
-        (Kind::Denied, _) => origin.denial("check the principal and conditions in the role's trust policy"),
-        (Kind::Other, Method::Credentials) => origin.edit("check the values of assumeRole"),
-        (Kind::Other, _) => origin.edit("check the web identity token and the values of assumeRoleWithWebIdentity"),
+    match (CommonCode::of(code), method) {
+        (CommonCode::Throttled, _) => TRY_AGAIN.to_owned(),
+        (CommonCode::RegionDisabled, _) => USE_ANOTHER_REGION.to_owned(),
+        (CommonCode::Credentials | CommonCode::Signature, Method::Credentials) => rejection::next_step(code, response),
+        (CommonCode::Credentials | CommonCode::Signature, Method::Token) => origin.edit(NEW_TOKEN),
+        (CommonCode::Credentials | CommonCode::Signature, Method::TokenFile) => NEW_TOKEN.to_owned(),
+        (CommonCode::Denied, Method::Credentials) => origin.denial("check the role's trust policy and external id"),
+        (CommonCode::Denied, _) => origin.denial("check the principal and conditions in the role's trust policy"),
+        (CommonCode::Other, Method::Credentials) => origin.edit("check the values of assumeRole"),
+        (CommonCode::Other, _) => {
+            origin.edit("check the web identity token and the values of assumeRoleWithWebIdentity")
+        }
     }
 }
 

@@ -6,7 +6,7 @@ use aws_credential_types::provider::error::CredentialsError;
 use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
 use aws_smithy_runtime_api::client::result::{ConnectorError, SdkError};
 use aws_smithy_types::error::metadata::ProvideErrorMetadata;
-use lifecycle::cloud::common_codes::Kind;
+use lifecycle::cloud::CommonCode;
 
 use super::MissingCredentials;
 use crate::causes::causes;
@@ -43,7 +43,9 @@ pub(crate) fn is_outage(error: &(dyn Error + 'static)) -> bool {
 pub(super) fn is_transient_call<E: ProvideErrorMetadata + Error + 'static>(error: &SdkError<E, HttpResponse>) -> bool {
     matches!(error, SdkError::TimeoutError(_))
         || error.raw_response().is_some_and(|response| is_transient_status(response.status().as_u16()))
-        || error.code().is_some_and(|code| Kind::of(code) == Kind::Throttled || code == "IDPCommunicationError")
+        || error
+            .code()
+            .is_some_and(|code| CommonCode::of(code) == CommonCode::Throttled || code == "IDPCommunicationError")
         || is_outage(error)
 }
 

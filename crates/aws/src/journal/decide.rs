@@ -2,7 +2,7 @@
 
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
-use lifecycle::diagnostics::commands::ProviderFlags;
+use lifecycle::diagnostics::ProviderFlags;
 
 use super::Entry;
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use lifecycle::requests::Failure;
+use lifecycle::Failure;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 

@@ -1,7 +1,7 @@
 //! The next step for a denied call, from the cause that the service's message names.
 
-use lifecycle::cloud::denial;
 use lifecycle::cloud::message_patterns::contains_any;
+use lifecycle::cloud::{denial_step, denied_action};
 
 use crate::service_table::Service;
 
@@ -14,7 +14,7 @@ pub(super) fn is_object_lock(message: &str) -> bool {
 
 pub(super) fn next_step(service: Service, call: &str, message: &str) -> String {
     // A call can need another service's action, as an upload needs `kms:GenerateDataKey`.
-    let named = denial::named_action(message).filter(|action| action.contains(':'));
+    let named = denied_action(message).filter(|action| action.contains(':'));
     let action = named.map_or_else(|| format!("{}:{}", service.name(), iam_action(call)), str::to_owned);
     let names = |cause: &str| contains_any(message, &[cause]);
     if is_object_lock(message) {
@@ -28,7 +28,7 @@ pub(super) fn next_step(service: Service, call: &str, message: &str) -> String {
     } else if names("mfa authentication") {
         "the bucket has MFA delete enabled; its owner must disable that, or delete the versions".to_owned()
     } else {
-        denial::next_step("the caller", &action, message)
+        denial_step("the caller", &action, message)
     }
 }
 

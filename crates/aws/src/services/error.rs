@@ -4,11 +4,9 @@ use aws_smithy_runtime_api::client::interceptors::context::InterceptorContext;
 use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
 use aws_smithy_runtime_api::client::retries::classifiers::{ClassifyRetry, RetryAction};
 use aws_smithy_types::error::ErrorMetadata;
-use lifecycle::cloud::{CloudError, CloudErrorKind, status};
-use lifecycle::diagnostics::hints::CHECK_NETWORK;
-use lifecycle::diagnostics::manual::{Advice, Topic};
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
+use lifecycle::cloud::{CloudError, CloudErrorKind, status_code};
+use lifecycle::diagnostics::{Advice, CHECK_NETWORK, Topic};
+use lifecycle::{Code, Failure};
 use quick_xml::events::Event;
 use serde::Deserialize;
 
@@ -78,7 +76,7 @@ impl ServiceError {
 
     /// Converts the error to a failure whose message starts with `context`.
     pub fn into_failure(self, context: &str) -> Failure {
-        let code = status::code(&CloudError::new(self.request.kind.clone(), ""));
+        let code = status_code(&CloudError::new(self.request.kind.clone(), ""));
         let is_denied = self.is_access_denied() || self.is_locked();
         let advice = match &self.request.kind {
             _ if is_denied => {

@@ -12,7 +12,7 @@ use aws_sigv4::sign::v4::SigningParams;
 use aws_smithy_async::time::TimeSource;
 use aws_smithy_runtime_api::box_error::BoxError;
 use lifecycle::cloud::CloudErrorKind;
-use lifecycle::diagnostics::hints::RENEW_CREDENTIALS;
+use lifecycle::diagnostics::RENEW_CREDENTIALS;
 use serde::{Deserialize, Serialize};
 
 use super::client::Request;

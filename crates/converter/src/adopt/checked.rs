@@ -3,10 +3,8 @@
 use std::sync::LazyLock;
 
 use cfn::bundle::Bundle;
-use lifecycle::Lifecycle;
-use lifecycle::inputs::validate::Schemas;
-use lifecycle::model::requests::{CheckResult, Settings};
-use lifecycle::requests::CheckRequest;
+use lifecycle::inputs::Schemas;
+use lifecycle::{CheckRequest, CheckResult, Lifecycle, Settings};
 use metadata::view::Resource;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Urn, Value};

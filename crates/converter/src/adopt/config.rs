@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use lifecycle::model::detector::Detector;
-use lifecycle::model::place::{Object, Place};
+use lifecycle::model::{Object, Place};
 use metadata::view::Resource as Native;
 use value::{Map, Value};
 

@@ -14,7 +14,7 @@ use crate::translate::CUSTOM_RESOURCE;
 use crate::translate::guard::{ID, INPUTS, PROPERTIES, TYPE};
 
 /// The guard of an adoption. The provider chooses its error by this name.
-const NAME: &str = "importTheStackFirst";
+const NAME: &str = provider::adopted::ADOPTION_GUARD;
 const COMMENT: &str = "Until `pulumi import` has added this guard, it fails `pulumi up`, which would create the resources again. It creates no AWS resource. The first `pulumi up` shows `~protect` for it, and lifts the protection that the import adds.";
 
 pub(super) fn is_declared_in(directory: &Path) -> bool {

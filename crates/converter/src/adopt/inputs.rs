@@ -1,6 +1,6 @@
 //! Converts evaluated template properties to the inputs that the program passes.
 
-use lifecycle::model::union;
+use lifecycle::model::choose_cfn_arm;
 use metadata::view::{Properties, Type};
 use value::{Map, Value};
 
@@ -25,7 +25,7 @@ pub(super) fn from_properties(values: &Map, properties: Properties) -> Map {
 fn typed(value: &Value, ty: Type) -> Value {
     let converted = match (value, ty) {
         (Value::Secret(inner), _) => Some(Value::secret(typed(inner, ty))),
-        (_, Type::Union(arms)) => match union::choose_cfn(arms, &plain_json(value)) {
+        (_, Type::Union(arms)) => match choose_cfn_arm(arms, &plain_json(value)) {
             Type::Union(_) => None,
             arm => Some(typed(value, arm)),
         },

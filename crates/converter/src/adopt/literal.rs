@@ -1,6 +1,6 @@
 //! Writes values from AWS as the expressions of a template.
 
-use lifecycle::model::place::{Place, Shape};
+use lifecycle::model::{Place, Shape};
 use value::{PropertyPath, Value};
 
 use crate::diagnostic::Location;

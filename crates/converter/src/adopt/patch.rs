@@ -3,10 +3,8 @@
 //! For example, the template has `Variables: {QUEUE: !Ref Queue, LEVEL: info}`, and someone has set `LEVEL` to `debug`. Only
 //! that constant changes. The walk has each expression with its `old` value, and the `new` value from AWS.
 
-use lifecycle::compare::input_context::InputPath;
-use lifecycle::compare::pairing::{By, Pairs};
-use lifecycle::model::marks::Mark;
-use lifecycle::model::place::{Place, Shape};
+use lifecycle::compare::{By, InputPath, Pairs};
+use lifecycle::model::{Mark, Place, Shape};
 use metadata::view::Type;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};

@@ -5,9 +5,9 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use lifecycle::Settings;
 use lifecycle::model::detector::{self, Detector};
-use lifecycle::model::place::{Object, Shape};
-use lifecycle::model::requests::Settings;
+use lifecycle::model::{Object, Shape};
 use provider::adopted::Adopted;
 use value::{Map, PropertyPath, Segment, Value};
 

@@ -5,8 +5,7 @@ use std::time::Duration;
 
 use aws::cloud_control::api::RequestError;
 use aws::{Encoding, Inventory};
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
+use lifecycle::{Code, Failure};
 use serde_json::{Map, Value as Json};
 use tokio::time::timeout;
 

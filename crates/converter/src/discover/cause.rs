@@ -1,7 +1,7 @@
 //! Classifies AWS's errors by whether more permissions or another run could help. No other module reads their wording.
 
 use aws::cloud_control::api::RequestError;
-use lifecycle::cloud::classify::ErrorClass;
+use lifecycle::cloud::ErrorClass;
 use serde::Serialize;
 
 // The lists of wordings are in lower case.

@@ -1,6 +1,6 @@
 //! The config that stands for the inputs that are secret or that AWS does not return.
 
-use lifecycle::model::place::Object;
+use lifecycle::model::Object;
 use metadata::view::{Properties, Resource, Type};
 use value::{Map, PropertyPath, Segment, Value};
 

@@ -1,6 +1,6 @@
 //! Removes the values that a typed program cannot express: those that an enum of the SDK lacks.
 
-use lifecycle::model::place::{Object, Place, Shape};
+use lifecycle::model::{Object, Place, Shape};
 use metadata::view::Type;
 use value::{Map, PropertyPath, Value};
 

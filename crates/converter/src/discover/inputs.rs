@@ -1,8 +1,8 @@
 //! Derives the inputs that the program passes for a resource.
 
 use lifecycle::model::detector::{Detector, is_credential_name};
-use lifecycle::model::place::{Object, Place, Shape};
-use lifecycle::model::requests::{CheckFailure, Settings};
+use lifecycle::model::{Object, Place, Shape};
+use lifecycle::{CheckFailure, Settings};
 use metadata::view::{Resource, Type};
 use serde_json::Value as Json;
 use value::{Map, PropertyPath, Segment, Unknown, Value};

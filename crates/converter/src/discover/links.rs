@@ -2,8 +2,7 @@
 
 use std::ops::Range;
 
-use lifecycle::model::marks::Mark;
-use lifecycle::model::place::{Object, Place, Shape};
+use lifecycle::model::{Mark, Object, Place, Shape};
 use metadata::view::Resource;
 use value::{Map, PropertyPath, Value};
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use lifecycle::model::place::Object;
+use lifecycle::model::Object;
 use provider::adopted::Adopted;
 use value::{Map, PropertyPath, Value};
 

@@ -219,7 +219,7 @@ fn find_type(name: &str) -> Result<Resource, Diagnostic> {
     let spellings = |it: Resource| [it.cfn_type(), it.token(), short_token(it)];
     let found = generated::resources().find(|it| spellings(*it).iter().any(|known| known.eq_ignore_ascii_case(name)));
     found.ok_or_else(|| {
-        if unsupported_types::all().any(|it| it.cfn_type.eq_ignore_ascii_case(name)) {
+        if unsupported_types().any(|it| it.cfn_type.eq_ignore_ascii_case(name)) {
             return error(None, format!("Cloud Control does not manage `{name}`"), "import it with another provider");
         }
         let style = if name.contains("::") { 0 } else { 3 - name.matches(':').count().clamp(1, 2) };
@@ -232,7 +232,7 @@ fn find_type(name: &str) -> Result<Resource, Diagnostic> {
 /// Returns each CloudFormation type with its module, whether or not Cloud Control manages it.
 fn all_types() -> impl Iterator<Item = (&'static str, &'static str)> {
     let supported = generated::resources().map(|it| (it.cfn_type(), it.token()));
-    let all = supported.chain(unsupported_types::all().map(|it| (it.cfn_type, it.token)));
+    let all = supported.chain(unsupported_types().map(|it| (it.cfn_type, it.token)));
     all.map(|(name, token)| (name, token.split(':').nth(1).unwrap_or_default()))
 }
 

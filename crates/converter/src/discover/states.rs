@@ -6,8 +6,8 @@ use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use aws::Inventory;
-use lifecycle::compare::arn::{is_arn, same_resource};
-use lifecycle::state::entry::logged::Whereabouts;
+use lifecycle::compare::{is_arn, same_resource};
+use lifecycle::state::Whereabouts;
 use metadata::view::Operation;
 use serde::Deserialize;
 use serde_json::Value as Json;

@@ -34,7 +34,7 @@ pub(super) fn target<'a>(
     if let Some(native) = generated::resource_by_cfn(name) {
         return Ok(Target::Native(native));
     }
-    match unsupported_types::all().find(|unsupported| unsupported.cfn_type == name) {
+    match unsupported_types().find(|unsupported| unsupported.cfn_type == name) {
         Some(unsupported) if unsupported.fits_in_a_stack() => return Ok(Target::Wrapped),
         Some(unsupported) => return Ok(Target::Unsupported(unsupported.classic.unwrap_or_default())),
         None => {}

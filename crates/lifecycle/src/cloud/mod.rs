@@ -11,21 +11,32 @@ use tokio::time::Instant;
 
 use crate::diagnostics::redact::Secrets;
 use crate::state::outline::Outline;
-use ending::Ending;
-use receipt::{Receipt, RecordedCreate};
 
 pub use error::{CloudError, CloudErrorKind, CreateFailure, UpdateFailure};
 
-pub mod classify;
-pub mod codes;
-pub mod common_codes;
-pub mod denial;
-pub mod ending;
-pub mod error;
-pub mod event;
+pub(crate) mod classify;
+pub(crate) mod codes;
+pub(crate) mod common_codes;
+pub(crate) mod denial;
+pub(crate) mod ending;
+pub(crate) mod error;
+pub(crate) mod event;
 pub mod message_patterns;
-pub mod receipt;
-pub mod status;
+pub(crate) mod receipt;
+pub(crate) mod status;
+
+pub use classify::ErrorClass;
+pub use codes::{Conflict, handler_code, is_not_found};
+pub use common_codes::Kind as CommonCode;
+pub use denial::{
+    is_reported as is_denial_reported, named_action as denied_action, named_principal as denied_principal,
+    next_step as denial_step,
+};
+pub use ending::{Cause, Ending};
+pub use error::Report;
+pub use event::{Event, Hook, Status};
+pub use receipt::{Existence, Receipt, RecordedCreate};
+pub use status::{code as status_code, for_class as status_for_class};
 
 /// The timeout of a read, and of a handler whose schema specifies none.
 pub const DEFAULT_DEADLINE: Duration = Duration::from_secs(2 * 60 * 60);

@@ -4,22 +4,29 @@
 //! value. A default in the first value matches an absent property in the second. Values that still differ go through
 //! the rules in [`equivalence`], which account for normalization by AWS. `docs/dev/comparison.md` lists every allowance.
 
-pub mod arn;
+pub(crate) mod arn;
 mod bipartite;
 mod candidates;
 pub(crate) mod choices;
-pub mod defaults;
-pub mod document;
+pub(crate) mod defaults;
+pub(crate) mod document;
 pub(crate) mod encodings;
 pub(crate) mod equivalence;
-pub mod hints;
-pub mod input_context;
+pub(crate) mod hints;
+pub(crate) mod input_context;
 pub(crate) mod matching;
-pub mod pairing;
+pub(crate) mod pairing;
 pub(crate) mod policy;
 pub(crate) mod scalars;
 mod sieve;
-pub mod transforms;
+pub(crate) mod transforms;
+
+pub use arn::{is_arn, same_resource};
+pub use hints::{as_text, undotted};
+pub use input_context::InputPath;
+pub use pairing::{By, Pairs};
+pub use transforms::evaluate::evaluate as evaluate_transform;
+pub use transforms::split::alternatives as transform_alternatives;
 
 use std::cell::{Cell, OnceCell};
 
@@ -27,7 +34,7 @@ use metadata::view::Property;
 use value::{Map, Value};
 
 use crate::model::place::{Entries, Object, Place, Shape, present};
-use input_context::{At, InputPath};
+use input_context::At;
 use sieve::Sieve;
 
 pub(crate) use defaults::is_default;

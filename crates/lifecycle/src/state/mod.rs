@@ -13,32 +13,52 @@
 //! | `drifted` | The inputs with the drift in `live` |
 //! | `patched` | `live` with the patch applied |
 
-pub mod adoption;
+pub(crate) mod adoption;
 mod confirmable;
-pub mod credentials;
+pub(crate) mod credentials;
 pub(crate) mod echoes;
-pub mod entry;
+pub(crate) mod entry;
 mod expected;
-pub mod first_program;
+pub(crate) mod first_program;
 mod formats;
 pub(crate) mod growing;
 pub(crate) mod immutable;
-pub mod import;
+pub(crate) mod import;
 mod inferred_secrets;
 pub(crate) mod last_write;
-pub mod masks;
+pub(crate) mod masks;
 pub(crate) mod omitted;
 pub(crate) mod origins;
-pub mod outline;
+pub(crate) mod outline;
 pub(crate) mod reads;
-pub mod refresh;
-pub mod secrets;
-pub mod shared_lists;
-pub mod stored;
+pub(crate) mod refresh;
+pub(crate) mod secrets;
+pub(crate) mod shared_lists;
+pub(crate) mod stored;
 pub(crate) mod unapplied;
 mod unapplied_writes;
 pub(crate) mod unlisted;
 pub(crate) mod write_only;
+
+pub use adoption::{Adoption, Gap};
+pub use credentials::{mark as mark_credentials, mark_result as mark_result_credentials, paths as credential_paths};
+pub use entry::logged::{
+    Whereabouts, inputs as logged_inputs, predecessors as logged_predecessors, sent as logged_sent,
+};
+pub use entry::{
+    Creation, ImportMark, InputMarks, MAX_PREDECESSORS, Placement, Predecessor, REPLACED, RETENTION, StateEntry,
+    Summary, Takeover, UNFINISHED, is_envelope, is_reserved, without_envelopes,
+};
+pub use first_program::{AssumedPaths, omit_secrets, restore_secrets};
+pub use import::project as project_import;
+pub use masks::is_mask;
+pub use outline::Outline;
+pub use refresh::refresh;
+pub use secrets::{map_keys as secret_map_keys, mark as mark_secrets, secret_if};
+pub use shared_lists::Ownership;
+pub use stored::StoredState;
+pub use stored::canonical::{collapse_secrets, collapse_secrets_in, inputs as canonical_inputs};
+pub use stored::listed::{Item as UnverifiedItem, count as count_listed};
 
 use std::collections::BTreeSet;
 
@@ -46,8 +66,6 @@ use value::{Map, Value};
 
 use crate::model::place::{Object, Place};
 use crate::model::resource_type::ResourceType;
-
-use entry::StateEntry;
 
 /// Returns the entry for a read, which gets the write-only values and secret marks of `inputs`.
 pub fn of_read(resource_type: impl Into<ResourceType>, mut live: Map, mut inputs: Map) -> StateEntry {

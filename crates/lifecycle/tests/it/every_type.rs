@@ -3,10 +3,9 @@
 use std::collections::HashSet;
 
 use cfn::bundle::Bundle;
+use lifecycle::model::Object;
 use lifecycle::model::convert::{from_cfn, to_cfn};
-use lifecycle::model::place::Object;
-use lifecycle::model::requests::Settings;
-use lifecycle::requests::CheckRequest;
+use lifecycle::{CheckRequest, Settings};
 use metadata::model::TagsStyle;
 use metadata::view::{Property, Resource};
 use samples::samples_of;

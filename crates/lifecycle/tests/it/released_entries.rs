@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use lifecycle::state::entry::{InputMarks, StateEntry, is_reserved};
+use lifecycle::state::{InputMarks, StateEntry, is_reserved};
 use serde_json::Value as Json;
 use value::json::{SIGNATURE_KEY, from_json};
 use value::{Map, Value};

@@ -3,9 +3,8 @@
 use std::sync::Arc;
 
 use cfn::bundle::Bundle;
-use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::{CheckResult, EngineNaming, EngineNamingMode, Settings};
-use lifecycle::requests::CheckRequest;
+use lifecycle::inputs::Schema;
+use lifecycle::{CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
 use value::{Map, Urn};
 
 use crate::support::calls::{check, check_against};
@@ -100,10 +99,7 @@ fn named(
     let property = resource.properties().get(spec.property)?;
     let urn = Urn::new("dev", "test", None, resource.token(), logical_name).unwrap();
     let settings = Settings {
-        auto_naming: Some(lifecycle::model::requests::AutoNamingSettings {
-            auto_trim: true,
-            random_suffix_min_length: 4,
-        }),
+        auto_naming: Some(lifecycle::AutoNamingSettings { auto_trim: true, random_suffix_min_length: 4 }),
         ..Settings::default()
     };
     let made = |schema| {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use anyhow::{Context, Result};
 use aws::config::inherit::default_provider_package;
 use aws::config::{StackSettings, consent, protection};
-use lifecycle::state::entry::{StateEntry, Summary};
+use lifecycle::state::{StateEntry, Summary};
 use value::{Map, Urn, Value};
 
 use super::plan::{Deletion, Plan, State};

@@ -4,8 +4,8 @@ use std::collections::{HashMap, HashSet};
 
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
-use lifecycle::operations::MAY_NEED_REPLACEMENT;
-use lifecycle::state::entry::Summary;
+use lifecycle::MAY_NEED_REPLACEMENT;
+use lifecycle::state::Summary;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use value::{Map, Value};

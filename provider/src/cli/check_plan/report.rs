@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use aws::config::consent;
-use lifecycle::diagnostics::commands::{Argument, Pulumi};
+use lifecycle::diagnostics::{Argument, Pulumi};
 
 use super::judge::{Cause, Findings, Loss};
 use crate::cli::project::PACKAGE;

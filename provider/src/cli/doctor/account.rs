@@ -9,7 +9,7 @@ use aws::config::{self, Configuration};
 use aws::http::guard;
 use aws::identity::{self, Resolver, Session};
 use aws_sdk_cloudcontrol::error::ProvideErrorMetadata;
-use lifecycle::diagnostics::commands::{Argument, Pulumi};
+use lifecycle::diagnostics::{Argument, Pulumi};
 
 use super::report::Report;
 use super::{INVALID_SETTINGS, UNREAD_SETTINGS};

@@ -3,7 +3,7 @@
 use std::io::Write;
 
 use anyhow::Result;
-use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::diagnostics::Secrets;
 
 const LABEL_WIDTH: usize = 12;
 

@@ -85,7 +85,7 @@ fn anchor(title: &str) -> String {
 mod tests {
     #![allow(clippy::unwrap_used, reason = "tests panic on failure")]
 
-    use lifecycle::diagnostics::manual::Topic;
+    use lifecycle::diagnostics::Topic;
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! The content of a reference page, independent of its presentation. Each `text` is Markdown.
 
 use anyhow::{Result, bail};
-use lifecycle::diagnostics::suggest::closest;
+use lifecycle::diagnostics::closest;
 use metadata::view::Resource;
 use package_schema::classic_note;
 use serde::Serialize;

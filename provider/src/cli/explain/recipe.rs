@@ -1,7 +1,7 @@
 //! The program that declares a type by its token, for a type that the SDK has no class for.
 
 use cfn::TypeName;
-use lifecycle::diagnostics::unsupported_types;
+use lifecycle::diagnostics::unsupported_type;
 use lowering::package::tokens::{Names, PACKAGE};
 use metadata::view::Resource;
 
@@ -34,7 +34,7 @@ pub(super) fn for_unknown_type(catalog: Catalog, name: &str) -> Option<Page> {
     let is_name = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
     let [PACKAGE, module, class] = Vec::from_iter(token.split(':'))[..] else { return None };
     let is_resource = is_name(module) && is_name(class) && class.starts_with(char::is_uppercase);
-    if !is_resource || (catalog.resource)(&token).is_some() || unsupported_types::find(&token).is_some() {
+    if !is_resource || (catalog.resource)(&token).is_some() || unsupported_type(&token).is_some() {
         return None;
     }
 

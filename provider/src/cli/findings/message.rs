@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle::diagnostics::commands::{Argument, Pulumi};
+use lifecycle::diagnostics::{Argument, Pulumi};
 
 use super::{Finding, Findings, Kind};
 

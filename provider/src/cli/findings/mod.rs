@@ -20,9 +20,9 @@ pub(super) use self::message::{messages, summary};
 use self::records::Record;
 pub(super) use self::records::{Records, sealed};
 use aws::config::consent::Consents;
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::inputs::autoname::has_generated_name;
-use lifecycle::model::containers::Container;
+use lifecycle::diagnostics::Pulumi;
+use lifecycle::inputs::has_generated_name;
+use lifecycle::model::Container;
 
 /// In the order of the report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,13 +5,12 @@
 
 use std::collections::HashMap;
 
-use lifecycle::change::plan::replacement::deletes_first;
-use lifecycle::diagnostics::commands;
-use lifecycle::inputs::autoname::has_generated_name;
-use lifecycle::model::existence;
-use lifecycle::model::names::value_at;
-use lifecycle::operations::advice::collision;
-use lifecycle::state::entry::{MAX_PREDECESSORS, RETENTION};
+use lifecycle::advice;
+use lifecycle::change::deletes_first;
+use lifecycle::diagnostics::import_option;
+use lifecycle::inputs::has_generated_name;
+use lifecycle::model::{existence, value_at};
+use lifecycle::state::{MAX_PREDECESSORS, RETENTION};
 use metadata::view::Resource;
 use value::Value;
 
@@ -64,9 +63,9 @@ impl History<'_> {
         let action = if !has_moved && resource.is_some_and(|resource| self.remembers(old, resource, context)) {
             format!("run `{}`", context.pulumi.plain("up --refresh"))
         } else if is_secret {
-            commands::import_option(if old.id == current_id { "<ID AS JSON>" } else { "<ID>" })
+            import_option(if old.id == current_id { "<ID AS JSON>" } else { "<ID>" })
         } else {
-            collision::import(resource, &old.id, current_id)
+            advice::import_step(resource, &old.id, current_id)
         };
         format!("to return to {id}, {revert} and {action}")
     }

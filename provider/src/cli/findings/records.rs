@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
-use lifecycle::state::entry::Summary;
+use lifecycle::state::Summary;
 use metadata::view::Resource;
 use protocol::codec::SECRET_SIGNATURE;
 use serde::Deserialize;

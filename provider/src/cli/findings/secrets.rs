@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::state::{credentials, masks};
+use lifecycle::diagnostics::Secrets;
+use lifecycle::state::{credential_paths, is_mask, mark_credentials};
 use value::{Map, Value};
 
 use super::records::{Record, Records};
@@ -38,10 +38,10 @@ fn model(record: &Record) -> Option<(&str, &Map, &Map)> {
 
 /// The outputs that have a credential in clear, with that credential marked. An encrypted one has nothing readable.
 fn clear_credentials(record: &Record) -> Map {
-    let has_credentials = |(type_name, ..): &(&str, &Map, &Map)| credentials::paths(type_name).next().is_some();
+    let has_credentials = |(type_name, ..): &(&str, &Map, &Map)| credential_paths(type_name).next().is_some();
     let Some((type_name, _, outputs)) = model(record).filter(has_credentials) else { return Map::new() };
     let mut marked = outputs.clone();
-    credentials::mark(type_name, &mut marked);
+    mark_credentials(type_name, &mut marked);
     marked.retain(|_, output| output.any(&|part| part.is_secret() && part.any(&is_readable)));
     marked
 }
@@ -76,7 +76,7 @@ fn children<'v>(parents: &[&'v Value]) -> BTreeMap<Option<&'v str>, Vec<&'v Valu
 
 fn is_readable(value: &Value) -> bool {
     match value {
-        Value::String(text) => !text.is_empty() && !masks::is_mask(value),
+        Value::String(text) => !text.is_empty() && !is_mask(value),
         _ => matches!(value, Value::Number(_) | Value::Bool(_)),
     }
 }

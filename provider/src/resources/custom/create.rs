@@ -1,7 +1,7 @@
 //! Sends the Create event.
 
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::requests::{CreateRequest, CreateResult, Failure};
+use lifecycle::diagnostics::Secrets;
+use lifecycle::{CreateRequest, CreateResult, Failure};
 use value::Map;
 
 use super::CustomResource;

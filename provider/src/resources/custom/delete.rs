@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::requests::{DeleteRequest, Failure};
+use lifecycle::diagnostics::Secrets;
+use lifecycle::{DeleteRequest, Failure};
 use value::Map;
 
 use super::CustomResource;

@@ -6,16 +6,15 @@
 use std::collections::HashSet;
 use std::sync::{Mutex, PoisonError};
 
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::{DiffRequest, Failure};
+use lifecycle::diagnostics::Pulumi;
+use lifecycle::{Code, DiffRequest, Failure};
 use value::{Urn, Value};
 
 use crate::resources::inputs::field;
 
 pub(super) const ID: &str = "import-guard";
 /// The logical name of the guard of an adopted stack.
-const ADOPTION: &str = "importTheStackFirst";
+pub const ADOPTION_GUARD: &str = "importTheStackFirst";
 
 /// The resources that one run must not create.
 #[derive(Default)]
@@ -49,7 +48,7 @@ impl Unimported {
 
 pub(super) fn import_step(urn: &Urn) -> String {
     let (source, rest) = match urn.name() {
-        ADOPTION => ("--stack <NAME>", "name of the CloudFormation stack"),
+        ADOPTION_GUARD => ("--stack <NAME>", "name of the CloudFormation stack"),
         _ => ("--discover", "filters of the conversion"),
     };
     format!("run `{}` with the {rest}", Pulumi::for_step(urn).import_converted(source))

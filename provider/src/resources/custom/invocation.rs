@@ -11,9 +11,8 @@ use aws::clock;
 use aws::cloud_control::backoff::poll_delay;
 use aws::services::{MAX_URL_VALIDITY, ObjectLocation, ServiceError};
 use lifecycle::cloud::CloudControl;
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::{CheckFailure, Code};
-use lifecycle::requests::Failure;
+use lifecycle::diagnostics::Secrets;
+use lifecycle::{CheckFailure, Code, Failure};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 use value::{Map, Urn};
 

@@ -1,7 +1,7 @@
 //! Builds the events and parses the responses of CloudFormation's custom resource protocol.
 
 use aws::services::ObjectLocation;
-use lifecycle::model::requests::CheckFailure;
+use lifecycle::CheckFailure;
 use serde_json::{Value as Json, json};
 use value::{Map, Urn, Value};
 

@@ -33,9 +33,10 @@
 use aws::cloud_control::AwsCloud;
 use aws::journal::Journal;
 use aws::services::Services;
-use lifecycle::model::requests::{CheckResult, Code};
-use lifecycle::requests::{CheckRequest, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest, ReadResult};
-use lifecycle::state::entry::StateEntry;
+use lifecycle::state::StateEntry;
+use lifecycle::{
+    CheckRequest, CheckResult, Code, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest, ReadResult,
+};
 use tokio_util::sync::CancellationToken;
 use value::{Map, Value};
 

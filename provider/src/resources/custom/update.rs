@@ -1,12 +1,10 @@
 //! Sends the Update events that a state needs, and cleans up after them.
 
 use aws::clock;
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::Code;
-use lifecycle::operations::advice::held_stack::{self, Unfinished};
-use lifecycle::requests::{Failure, UpdateRequest};
-use lifecycle::state::entry::StateEntry;
+use lifecycle::advice::{self, Unfinished};
+use lifecycle::diagnostics::{Pulumi, Secrets};
+use lifecycle::state::StateEntry;
+use lifecycle::{Code, Failure, UpdateRequest};
 use value::Map;
 
 use super::CustomResource;
@@ -40,7 +38,7 @@ impl CustomResource<'_> {
         }
 
         let advised = |failure| match stored.is_unfinished() {
-            true => held_stack::with_exclusion(failure, Unfinished::Update, Pulumi::for_step(&urn), &urn),
+            true => advice::with_exclusion(failure, Unfinished::Update, Pulumi::for_step(&urn), &urn),
             false => failure,
         };
         let mut state = stored.clone();

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle::model::convert::from_cfn::VERBATIM_KEYS;
-use lifecycle::model::dynamic_type;
-use lifecycle::model::requests::CheckFailure;
-use lifecycle::requests::Failure;
+use lifecycle::model::convert::VERBATIM_KEYS;
+use lifecycle::model::intern_type;
+use lifecycle::{CheckFailure, Failure};
 use metadata::model::{self, AutoName, EqualityHint, Handler, Handlers, NameForm, Tags, TagsStyle, Type};
 use metadata::view::Resource;
 use value::{Map, Value};
@@ -61,7 +60,7 @@ impl Definition {
         let mut inference = Inference::default();
         let properties = inference.properties(values, "", depth);
         let handler = || Some(Handler::default());
-        dynamic_type::intern(&model::Resource {
+        intern_type(&model::Resource {
             token: TOKEN.to_owned(),
             cfn_type: self.type_name.clone(),
             properties,

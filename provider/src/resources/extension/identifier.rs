@@ -1,7 +1,7 @@
 //! Finds changes to the identifier of an `ExtensionResource` whose type the package also has.
 
-use lifecycle::compare::{arn, hints};
-use lifecycle::model::names::value_at;
+use lifecycle::compare::{as_text, same_resource, undotted};
+use lifecycle::model::value_at;
 use metadata::view::{Resource, Type};
 use value::{Map, Value};
 
@@ -33,6 +33,6 @@ fn cfn_path(resource: Resource, path: &str) -> Option<String> {
 }
 
 fn may_be_same(old: &Value, new: &Value) -> bool {
-    let Some((old, new)) = hints::as_text(old).zip(hints::as_text(new)) else { return old == new };
-    hints::undotted(&old).eq_ignore_ascii_case(&hints::undotted(&new)) || arn::same_resource(&old, &new)
+    let Some((old, new)) = as_text(old).zip(as_text(new)) else { return old == new };
+    undotted(&old).eq_ignore_ascii_case(&undotted(&new)) || same_resource(&old, &new)
 }

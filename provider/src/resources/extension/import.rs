@@ -4,13 +4,11 @@ use std::sync::Arc;
 
 use aws::cloud_control::AwsCloud;
 use cfn::{PropertyPath, ResourceSchema};
-use lifecycle::Lifecycle;
 use lifecycle::cloud::CloudControl;
-use lifecycle::inputs::validate::Schema;
-use lifecycle::model::nulls;
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::requests::{Failure, ReadRequest, ReadResult};
-use lifecycle::state::entry::StateEntry;
+use lifecycle::inputs::Schema;
+use lifecycle::model::{ResourceType, remove_unset_cfn_nulls};
+use lifecycle::state::StateEntry;
+use lifecycle::{Failure, Lifecycle, ReadRequest, ReadResult};
 use value::{Map, Value};
 
 use super::definition::Definition;
@@ -72,7 +70,7 @@ impl Extension {
         let mut found = Self::read_with(lifecycle, &inputs, request, cloud).await?;
         if let Some(found) = &mut found {
             let mut properties = flatten_inputs(&found.inputs);
-            nulls::remove_unset_cfn(built_in, &mut properties);
+            remove_unset_cfn_nulls(built_in, &mut properties);
             found.inputs = nest_inputs(&found.inputs, properties);
             found.state.inputs = Some(found.inputs.clone());
         }

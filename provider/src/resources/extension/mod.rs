@@ -13,17 +13,13 @@
 use std::sync::Arc;
 
 use aws::cloud_control::AwsCloud;
-use lifecycle::Lifecycle;
-use lifecycle::inputs::validate::Schema;
-use lifecycle::model::nulls;
-use lifecycle::model::requests::{ChangeKind, CheckResult, Settings};
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::records::Records;
-use lifecycle::requests::{
-    CheckRequest, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest,
-    ReadResult, UpdateRequest,
+use lifecycle::inputs::Schema;
+use lifecycle::model::{ResourceType, remove_unset_cfn_nulls};
+use lifecycle::state::StateEntry;
+use lifecycle::{
+    ChangeKind, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult,
+    Failure, Lifecycle, ReadFound, ReadRequest, ReadResult, Records, Settings, UpdateRequest,
 };
-use lifecycle::state::entry::StateEntry;
 use metadata::view::Resource;
 use value::{Map, Unknown, Value};
 
@@ -82,7 +78,7 @@ impl Extension {
         };
 
         let (olds, mut news) = (flatten_inputs(&request.olds), flatten_inputs(&inputs));
-        nulls::remove_unset_cfn((self.built_in)(&definition.type_name), &mut news);
+        remove_unset_cfn_nulls((self.built_in)(&definition.type_name), &mut news);
         // The Go provider never sent its generated names, so AWS named those resources. They keep their names.
         definition.auto_name.take_if(|name| !request.olds.is_empty() && !olds.contains_key(&name.property));
 

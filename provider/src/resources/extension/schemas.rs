@@ -6,8 +6,8 @@
 use std::sync::Arc;
 
 use aws::services::Services;
-use lifecycle::inputs::validate::{Schemas, raw};
-use lifecycle::model::requests::{CheckFailure, CheckResult, FailureKind};
+use lifecycle::inputs::{RawReport, Schemas, validate_raw};
+use lifecycle::{CheckFailure, CheckResult, FailureKind};
 use metadata::view::{Properties, Resource, Type};
 use tokio_util::sync::CancellationToken;
 use value::{Map, Value};
@@ -63,7 +63,7 @@ impl Extension {
         }
         let generated = generated.map(|name| format!("{PROPERTIES}.{name}"));
         let validate = |schema: Arc<_>| {
-            let mut report = raw::validate(&schema, PROPERTIES, deployed, news);
+            let mut report = validate_raw(&schema, PROPERTIES, deployed, news);
             report.findings.retain(|it| is_unknown_name(it) || Some(&it.property) != generated.as_ref());
             report
         };
@@ -103,7 +103,7 @@ impl Extension {
 }
 
 /// The embedded schema has corrections and rules that the registry's lacks, and the registry's is newer.
-fn combine(embedded: Option<raw::Report>, current: Option<raw::Report>) -> Vec<CheckFailure> {
+fn combine(embedded: Option<RawReport>, current: Option<RawReport>) -> Vec<CheckFailure> {
     match (embedded, current) {
         // A new property can also change what its neighbors need.
         (Some(embedded), Some(mut current)) if !embedded.unknown.is_empty() => {

@@ -3,8 +3,8 @@
 //! The stored format is the Go provider's: inputs hold the desired state under `properties`, and the state holds the live
 //! model under `outputs`.
 
-use lifecycle::requests::Failure;
-use lifecycle::state::entry::{StateEntry, is_reserved};
+use lifecycle::Failure;
+use lifecycle::state::{StateEntry, is_reserved};
 use value::{Map, Value};
 
 use super::{OUTPUTS, PROPERTIES};

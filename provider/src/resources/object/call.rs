@@ -4,10 +4,8 @@ use std::time::Duration;
 
 use aws::cloud_control::notices::NoticeKind;
 use aws::services::{LiveObject, ObjectLocation, ServiceError};
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
+use lifecycle::diagnostics::{Pulumi, Secrets};
+use lifecycle::{Code, Failure};
 use tokio::time::Instant;
 use value::Urn;
 

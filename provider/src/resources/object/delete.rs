@@ -2,7 +2,7 @@
 
 use aws::cloud_control::notices::NoticeKind;
 use aws::services::{LiveObject, ObjectLocation, ServiceError};
-use lifecycle::requests::{DeleteRequest, Failure};
+use lifecycle::{DeleteRequest, Failure};
 
 use super::BucketObject;
 use super::call::{Call, failure};

@@ -4,7 +4,7 @@
 //! files that it was meant for would be uploaded.
 
 use glob::{MatchOptions, Pattern};
-use lifecycle::model::requests::CheckFailure;
+use lifecycle::CheckFailure;
 use value::{Map, Value};
 
 use crate::resources::inputs::{field, invalid, typed};

@@ -1,6 +1,6 @@
 //! Parses and validates the inputs.
 
-use lifecycle::model::requests::CheckFailure;
+use lifecycle::CheckFailure;
 use serde::{Deserialize, Serialize};
 use value::{Archive, Asset, Map, Unknown, Value};
 

@@ -15,10 +15,8 @@
 use aws::cloud_control::AwsCloud;
 use aws::journal::uploads::Uploads;
 use aws::services::Services;
-use lifecycle::model::requests::{CheckFailure, CheckResult};
-use lifecycle::requests::{CheckRequest, DiffRequest, DiffResult, Failure};
-use lifecycle::state::entry::StateEntry;
-use lifecycle::state::secrets::secret_if;
+use lifecycle::state::{StateEntry, secret_if};
+use lifecycle::{CheckFailure, CheckRequest, CheckResult, DiffRequest, DiffResult, Failure};
 use tokio_util::sync::CancellationToken;
 use value::{Map, Unknown, Urn, Value};
 

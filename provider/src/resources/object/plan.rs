@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use lifecycle::model::ignore_changes::IgnoreChanges;
-use lifecycle::model::requests::ChangeKind;
-use lifecycle::requests::DiffResult;
+use lifecycle::model::IgnoreChanges;
+use lifecycle::{ChangeKind, DiffResult};
 use value::{ArchiveSource, AssetSource};
 
 use super::inputs::{BUCKET, Inputs, KEY, SOURCE, Source};

@@ -3,8 +3,8 @@
 //! An import downloads the object once, so that an asset with the same bytes causes no upload. Neither reads the ACL.
 
 use aws::services::{LiveObject, ObjectLocation};
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::requests::{Failure, ReadFound, ReadRequest, ReadResult};
+use lifecycle::diagnostics::Secrets;
+use lifecycle::{Failure, ReadFound, ReadRequest, ReadResult};
 use value::Map;
 
 use super::BucketObject;

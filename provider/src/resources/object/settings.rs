@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aws::services::{LiveObject, escape};
-use lifecycle::model::requests::{ChangeKind, CheckFailure};
-use lifecycle::state::secrets::secret_if;
+use lifecycle::state::secret_if;
+use lifecycle::{ChangeKind, CheckFailure};
 use serde::{Deserialize, Serialize};
 use value::{Map, Value};
 

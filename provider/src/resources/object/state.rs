@@ -3,11 +3,9 @@
 use aws::services::{LiveObject, ObjectLocation, Revision};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
-use lifecycle::state::entry::StateEntry;
-use lifecycle::state::secrets::secret_if;
+use lifecycle::diagnostics::Pulumi;
+use lifecycle::state::{StateEntry, secret_if};
+use lifecycle::{Code, Failure};
 use serde::{Deserialize, Serialize};
 use value::{Map, Unknown, Value};
 

@@ -8,9 +8,8 @@ use aws::services::{Attributes, Condition, ObjectLocation, Revision, ServiceErro
 use bytes::Bytes;
 use futures_util::StreamExt as _;
 use futures_util::stream::FuturesUnordered;
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::Failure;
+use lifecycle::diagnostics::Pulumi;
+use lifecycle::{Code, Failure};
 use tokio::sync::mpsc::Receiver;
 
 use super::call::{Call, concurrent_write, failure_in};

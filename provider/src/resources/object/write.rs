@@ -3,12 +3,9 @@
 use aws::cloud_control::notices::NoticeKind;
 use aws::journal::uploads::Uploads;
 use aws::services::{Attributes, Condition, LiveObject, ObjectLocation};
-use lifecycle::diagnostics::commands::{self, Pulumi};
-use lifecycle::diagnostics::manual::Topic;
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::{CreateRequest, CreateResult, Failure, UpdateRequest};
-use lifecycle::state::entry::StateEntry;
+use lifecycle::diagnostics::{Pulumi, Secrets, Topic, import_option};
+use lifecycle::state::StateEntry;
+use lifecycle::{Code, CreateRequest, CreateResult, Failure, UpdateRequest};
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 use value::Urn;
@@ -118,7 +115,7 @@ impl Call<'_> {
                     "{location} exists and was not created by this resource; if this stack has it, as after a rename \
                      without `aliases` or with `--replace`, read `more` first; otherwise choose another key or, if it is \
                      yours and no stack manages it, {}{}",
-                    commands::import_option(&format!("{}/{}", location.bucket, location.key)),
+                    import_option(&format!("{}/{}", location.bucket, location.key)),
                     Topic::FOREIGN_OBJECT
                 ),
             }),

@@ -1,8 +1,7 @@
 //! InspectChange and Update.
 
-use lifecycle::model::place::Object;
-use lifecycle::state::entry::StateEntry;
-use lifecycle::state::stored::StoredState;
+use lifecycle::model::Object;
+use lifecycle::state::{StateEntry, StoredState};
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use tonic::{Request, Status};

@@ -3,13 +3,8 @@
 //! After Create, the engine overwrites the properties with the result of Get. After any later deployment it stores the
 //! program's properties alone. It never stores empty lists or objects.
 
-use lifecycle::model::marks::Mark;
-use lifecycle::model::place::{Object, present};
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::model::writes;
-use lifecycle::state::adoption::{Adoption, Gap};
-use lifecycle::state::import;
-use lifecycle::state::shared_lists::Ownership;
+use lifecycle::model::{Mark, Object, ResourceType, present, writes};
+use lifecycle::state::{Adoption, Gap, Ownership, project_import};
 use metadata::view::Resource;
 use value::{Map, Value};
 
@@ -30,7 +25,7 @@ pub(super) fn has_outputs(resource: Resource, properties: &Map) -> bool {
 /// program's, and so are the entries of a list or map that the program sets, unless AWS is known to add its own.
 pub(super) fn adopt(resource_type: ResourceType, olds: &Map, news: &Map) -> Adoption {
     let object = Object::of(resource_type);
-    let mut live = import::project(olds, object);
+    let mut live = project_import(olds, object);
     // Get precedes every dependent, so only AWS can have added to a shared list, as it adds an instance's root volume.
     let mut listed = Ownership::default().listed(resource_type, news, &live).into_owned();
     listed.retain(|key, value| !value.is_null() && writes::is_extended(resource_type.cfn_type(), key));

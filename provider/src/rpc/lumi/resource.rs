@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::state::entry::{Placement, StateEntry};
+use lifecycle::model::ResourceType;
+use lifecycle::state::{Placement, StateEntry};
 use protocol::codec::{DecodeOptions, EncodeOptions, Secrets, encode};
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;

@@ -6,9 +6,8 @@
 
 use std::collections::HashMap;
 
-use lifecycle::diagnostics::redact::document;
-use lifecycle::diagnostics::redact::matcher::{MIN_SECRET_LENGTH, SecretMatcher};
-use lifecycle::state::entry;
+use lifecycle::diagnostics::{MIN_SECRET_LENGTH, SecretMatcher, json_document};
+use lifecycle::state::is_envelope;
 use protocol::codec::SECRET_SIGNATURE;
 use serde_json::{Value as Json, json};
 use value::Unknown;
@@ -51,7 +50,7 @@ impl Redactor {
         let ordinal = self.ordinals.len() + 1;
         self.ordinals.insert(text.to_owned(), ordinal);
         self.matcher.learn(text, &placeholder(ordinal));
-        if let Some(document) = document(text) {
+        if let Some(document) = json_document(text) {
             self.walk(&document, true);
         }
     }
@@ -65,7 +64,7 @@ impl Redactor {
                 Some(content) => self.walk(content, true),
                 None => {
                     for (name, field) in fields {
-                        let is_envelope = entry::is_envelope(name);
+                        let is_envelope = is_envelope(name);
                         self.walk(if is_envelope { unwrapped(field) } else { field }, secret);
                     }
                 }

@@ -3,9 +3,8 @@
 //! Such a value need not equal any known secret: a password may have been rotated in AWS. The log has no schema, so
 //! names match regardless of case and punctuation, and a secret in one list element covers that path in all elements.
 
-use lifecycle::model::resource_type::is_extension;
-use lifecycle::state::credentials;
-use lifecycle::state::entry::{self, logged};
+use lifecycle::model::is_extension;
+use lifecycle::state::{credential_paths, is_envelope, logged_inputs, logged_predecessors, logged_sent};
 use serde_json::{Value as Json, json};
 
 use super::redact::{Redactor, secret_content, unwrapped};
@@ -21,7 +20,7 @@ const MODEL: &str = "/answer/ResourceDescription/Properties";
 /// earlier release or the Go provider may have stored without marks.
 pub(super) fn learn_generated_credentials(line: &Json, redactor: &mut Redactor) {
     let mut learn_in = |type_name: &str, properties: &Json| {
-        credentials::paths(type_name).for_each(|path| learn_at(properties, path, redactor));
+        credential_paths(type_name).for_each(|path| learn_at(properties, path, redactor));
     };
     for call in line["aws"].as_array().into_iter().flatten() {
         if let Some((type_name, model)) = call["TypeName"].as_str().zip(call.pointer(MODEL)) {
@@ -30,9 +29,9 @@ pub(super) fn learn_generated_credentials(line: &Json, redactor: &mut Redactor) 
     }
     let Some(urn) = line["req"]["urn"].as_str().and_then(|urn| value::Urn::parse(urn).ok()) else { return };
     for field in line["req"].as_object().into_iter().flat_map(|request| request.values()) {
-        let predecessors = unwrapped(logged::predecessors(field)).as_array().into_iter().flatten();
+        let predecessors = unwrapped(logged_predecessors(field)).as_array().into_iter().flatten();
         for state in predecessors.map(|predecessor| &predecessor["state"]).chain([field]) {
-            let inputs = unwrapped(logged::inputs(state));
+            let inputs = unwrapped(logged_inputs(state));
             learn_in(urn.type_token(), state);
             learn_in(urn.type_token(), inputs);
             if let Some(type_name) = inputs["type"].as_str().filter(|_| is_extension(urn.type_token())) {
@@ -62,7 +61,7 @@ pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
         line["req"].as_object().into_iter().flat_map(|request| request.values()).map(sent_secrets).collect();
     let mut known = Vec::new();
     for field in line["req"].as_object().into_iter().flat_map(|request| request.values()) {
-        known.extend([field, unwrapped(logged::inputs(field))]);
+        known.extend([field, unwrapped(logged_inputs(field))]);
     }
     if line["req"]["urn"].as_str().is_some_and(|urn| urn.contains(":ExtensionResource::")) {
         known = known.into_iter().flat_map(|field| MODELS.map(|name| &field[name])).collect();
@@ -104,7 +103,7 @@ fn sent_secrets(state: &Json) -> Json {
             _ => Json::Null,
         }
     }
-    stand_in(logged::sent(state))
+    stand_in(logged_sent(state))
 }
 
 /// Walks a live value together with the request's values at the same path.
@@ -136,7 +135,7 @@ fn has_secret(json: &Json) -> bool {
         Json::Array(items) => items.iter().any(has_secret),
         Json::Object(entries) => {
             secret_content(json).is_some()
-                || entries.iter().any(|(name, child)| !entry::is_envelope(name) && has_secret(child))
+                || entries.iter().any(|(name, child)| !is_envelope(name) && has_secret(child))
         }
         _ => false,
     }
@@ -144,7 +143,7 @@ fn has_secret(json: &Json) -> bool {
 
 fn is_same_name(pulumi_name: &str, cfn_name: &str) -> bool {
     let pulumi_name = if pulumi_name == "awsId" { "id" } else { pulumi_name };
-    !entry::is_envelope(pulumi_name) && letters(pulumi_name).eq(letters(cfn_name))
+    !is_envelope(pulumi_name) && letters(pulumi_name).eq(letters(cfn_name))
 }
 
 fn letters(name: &str) -> impl Iterator<Item = char> {

@@ -1,10 +1,8 @@
 //! Check.
 
 use lifecycle::model::existence;
-use lifecycle::model::requests::CheckFailure;
-use lifecycle::requests::{CheckRequest, Failure};
-use lifecycle::state::entry::InputMarks;
-use lifecycle::state::stored::listed;
+use lifecycle::state::{InputMarks, count_listed};
+use lifecycle::{CheckFailure, CheckRequest, Failure};
 use value::{Map, Urn};
 
 use crate::claims::Fact;
@@ -51,7 +49,7 @@ impl Stack<'_> {
     /// The marks that show that a program has supplied these inputs for an existing resource.
     pub(crate) fn program_marks(self, kind: Kind, inputs: &Map) -> InputMarks {
         let listed = match kind {
-            Kind::Standard(it) if self.is_deployment() => listed::count(it.cfn_type(), inputs),
+            Kind::Standard(it) if self.is_deployment() => count_listed(it.cfn_type(), inputs),
             _ => None,
         };
         InputMarks { import: None, listed }

@@ -1,7 +1,7 @@
 //! Create.
 
 use aws::config::region::is_same;
-use lifecycle::requests::{CreateRequest, CreateResult, Failure};
+use lifecycle::{CreateRequest, CreateResult, Failure};
 use value::Urn;
 
 use super::Call;

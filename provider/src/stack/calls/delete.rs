@@ -1,8 +1,7 @@
 //! Delete.
 
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::requests::{DeleteRequest, Failure};
+use lifecycle::diagnostics::{Pulumi, Secrets};
+use lifecycle::{DeleteRequest, Failure};
 use value::Map;
 
 use super::Call;

@@ -1,8 +1,7 @@
 //! Diff.
 
-use lifecycle::model::tags;
-use lifecycle::requests::{DiffRequest, DiffResult, Failure};
-use lifecycle::step::DiffKind;
+use lifecycle::model::default_tags_warning;
+use lifecycle::{DiffKind, DiffRequest, DiffResult, Failure};
 
 use super::{Call, Change};
 use crate::resources::{Kind, object};
@@ -36,7 +35,7 @@ impl Memory {
             if let Kind::Standard(it) = kind
                 && !it.settings.default_tags.is_empty()
             {
-                result.warnings.extend(tags::defaults::replacement_warning(*it, &result.replaces));
+                result.warnings.extend(default_tags_warning(*it, &result.replaces));
             }
             let entry = stack.entry(kind, urn, id, state, placement, stack.classify(&request).pulumi(urn)).await?;
             stack.plan(entry, &request, &mut result).await?;

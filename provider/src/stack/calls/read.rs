@@ -1,9 +1,8 @@
 //! Read: a refresh, an import or a `get`.
 
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::requests::{Failure, ReadFound, ReadRequest, ReadResult};
-use lifecycle::state::entry::{ImportMark, InputMarks, StateEntry};
-use lifecycle::state::stored::listed;
+use lifecycle::diagnostics::Pulumi;
+use lifecycle::state::{ImportMark, InputMarks, StateEntry, count_listed};
+use lifecycle::{Failure, ReadFound, ReadRequest, ReadResult};
 use value::Map;
 
 use super::Call;
@@ -73,7 +72,7 @@ impl Stack<'_> {
         // A refresh without drift changes no input.
         let listed = match (kind, marks.listed) {
             (Kind::Standard(it), Some(_)) if has_succeeded && state.unverified_lists(it.cfn_type()).is_empty() => {
-                listed::count(it.cfn_type(), inputs)
+                count_listed(it.cfn_type(), inputs)
             }
             _ => None,
         };

@@ -1,9 +1,8 @@
 //! Update.
 
-use lifecycle::diagnostics::commands::Pulumi;
-use lifecycle::requests::{Failure, UpdateRequest};
-use lifecycle::state::credentials;
-use lifecycle::state::entry::{Placement, StateEntry};
+use lifecycle::diagnostics::Pulumi;
+use lifecycle::state::{Placement, StateEntry, mark_credentials};
+use lifecycle::{Failure, UpdateRequest};
 use value::{Map, Urn};
 
 use super::{Call, Change};
@@ -57,7 +56,7 @@ impl Stack<'_> {
             && (is_toggled || entry.has_new_region || answered.is_changed)
             && implementation.lifecycle(it).has_nothing_to_apply(&request)
         {
-            credentials::mark(it.cfn_type(), &mut request.state.outputs);
+            mark_credentials(it.cfn_type(), &mut request.state.outputs);
             entry.placement.force_destroy = news.force_destroy.recorded();
             if !preview {
                 self.step(&entry.urn, Step::succeeded);

@@ -1,6 +1,6 @@
 //! Nulls are data in free-form JSON, and mean "unset" everywhere else.
 
-use lifecycle::requests::DiffResult;
+use lifecycle::DiffResult;
 use serde_json::{Value as Json, json};
 
 use super::{Served, json_of};

@@ -1,7 +1,6 @@
 //! An unchanged program replaces nothing after a switch of providers, a schema refresh or a change of `defaultTags`.
 
-use lifecycle::model::requests::{CheckResult, Settings};
-use lifecycle::requests::CheckRequest;
+use lifecycle::{CheckRequest, CheckResult, Settings};
 use metadata::view::{Property, Resource};
 use serde_json::{Value as Json, json};
 use value::Map;

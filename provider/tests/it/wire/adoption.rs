@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl, CreateFailure};
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{CloudControl, CreateFailure, RecordedCreate};
+use lifecycle::state::Outline;
 use serde_json::json;
 
 use super::script::{Harness, operation};

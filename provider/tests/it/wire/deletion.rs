@@ -1,7 +1,6 @@
 //! Deletions that fail, and deletions that must be skipped.
 
-use lifecycle::cloud::CloudControl as _;
-use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl as _, RecordedCreate};
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use serde_json::json;

@@ -6,7 +6,7 @@ use aws::cloud_control::client::Client;
 use aws::cloud_control::sdk::SdkApi;
 use futures_util::future::join_all;
 use lifecycle::cloud::{CloudControl as _, CloudErrorKind};
-use lifecycle::state::outline::Outline;
+use lifecycle::state::Outline;
 use serde_json::json;
 
 use super::http_responses::{DONE, MODEL, RUNNING, client, configuration, operation};

@@ -8,9 +8,8 @@ use aws::cloud_control::failure::Location;
 use aws::cloud_control::sdk::SdkApi;
 use aws::config::{self, Configuration};
 use aws::identity;
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl, CloudErrorKind, Operation};
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{CloudControl, CloudErrorKind, Operation, RecordedCreate};
+use lifecycle::state::Outline;
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle::inputs::autoname::origin::{CheckedName, NameOrigin};
+use lifecycle::inputs::{CheckedName, NameOrigin};
 
 use super::ownership::{HOUR, create};
 use super::script::Harness;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use aws::config::Configuration;
 use lifecycle::cloud::{CloudControl as _, CloudErrorKind};
-use lifecycle::state::outline::Outline;
+use lifecycle::state::Outline;
 use serde_json::json;
 use tokio::net::TcpSocket;
 

@@ -2,8 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl, CloudErrorKind};
+use lifecycle::cloud::{CloudControl, CloudErrorKind, RecordedCreate};
 use serde_json::json;
 
 use super::script::{Harness, operation};

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use lifecycle::cloud::{CloudControl, CloudError, CreateFailure};
-use lifecycle::state::outline::Outline;
+use lifecycle::state::Outline;
 use serde_json::json;
 
 use super::script::{Harness, operation};

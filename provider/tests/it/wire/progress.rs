@@ -2,10 +2,9 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl, CreateFailure, Operation};
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{CloudControl, CreateFailure, Operation, RecordedCreate};
+use lifecycle::diagnostics::Secrets;
+use lifecycle::state::Outline;
 use serde_json::json;
 use value::Value;
 

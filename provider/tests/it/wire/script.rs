@@ -11,9 +11,8 @@ use aws::cloud_control::failure::Location;
 use aws::cloud_control::notices::{NoticeKind, Notices, Once};
 use aws::journal::{Journal, Place};
 use aws::records::ClientRecords;
-use lifecycle::cloud::event::{Event, Hook, Status};
-use lifecycle::cloud::{CloudErrorKind, Operation};
-use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::cloud::{CloudErrorKind, Event, Hook, Operation, Status};
+use lifecycle::diagnostics::Secrets;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 

@@ -2,8 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::CloudControl as _;
-use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl as _, RecordedCreate};
 
 use super::models;
 use super::script::{Harness, URN, operation};

@@ -1,7 +1,7 @@
 //! Fuzzes conversion between inputs and models.
 
+use lifecycle::model::Object;
 use lifecycle::model::convert::{from_cfn, to_cfn};
-use lifecycle::model::place::Object;
 use value::Value;
 
 use super::{documents, feature, size, thing};

@@ -1,6 +1,6 @@
 //! Fuzzes URN and ID parsing.
 
-use lifecycle::operations::advice;
+use lifecycle::advice;
 use value::Urn;
 
 use super::{feature, size, thing};

@@ -4,17 +4,16 @@ use std::pin::pin;
 use std::sync::{LazyLock, Mutex, PoisonError};
 use std::task::{Context, Poll, Waker};
 
-use lifecycle::Lifecycle;
-use lifecycle::change::patch::verify;
-use lifecycle::cloud::receipt::{Receipt, RecordedCreate};
-use lifecycle::cloud::{CloudControl, CloudError, CreateFailure, Created, Operation, UpdateFailure};
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::inputs::validate::Schemas;
+use lifecycle::change::patched;
+use lifecycle::cloud::{
+    CloudControl, CloudError, CreateFailure, Created, Operation, Receipt, RecordedCreate, UpdateFailure,
+};
+use lifecycle::diagnostics::Secrets;
+use lifecycle::inputs::Schemas;
+use lifecycle::model::Object;
 use lifecycle::model::convert::to_cfn;
-use lifecycle::model::place::Object;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::{Failure, UpdateRequest};
-use lifecycle::state::outline::Outline;
+use lifecycle::state::Outline;
+use lifecycle::{Code, Failure, Lifecycle, UpdateRequest};
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
@@ -82,7 +81,7 @@ impl CloudControl for Recorder {
 
     async fn update(&self, _: &Operation<'_>, _: &str, patch: &Json) -> Result<Json, UpdateFailure> {
         let operations = patch.as_array().cloned().unwrap_or_default();
-        let applied = verify::patched(&self.model, patch);
+        let applied = patched(&self.model, patch);
         assert!(applied.is_some(), "{operations:?} does not apply to {}", self.model);
         *self.operations.lock().unwrap_or_else(PoisonError::into_inner) = operations;
         Ok(applied.unwrap_or_default())

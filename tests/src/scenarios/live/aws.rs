@@ -7,7 +7,7 @@ use anyhow::{Context, Result, anyhow, bail};
 use aws::cloud_control::api::{Api as _, Mutation, RequestError};
 use aws::cloud_control::sdk::SdkApi;
 use aws::identity::{self, Session};
-use lifecycle::cloud::event::Status;
+use lifecycle::cloud::Status;
 use metadata::view::Resource;
 use serde_json::Value as Json;
 use tokio::runtime::Runtime;

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 use aws::cloud_control::api::Mutation;
 use bytes::Bytes;
 use lifecycle::model::convert::{from_cfn, to_cfn};
-use lifecycle::model::place::{Object, Place};
+use lifecycle::model::{Object, Place};
 use metadata::view::Resource;
 use serde_json::Value as Json;
 use value::Map;

@@ -1,8 +1,7 @@
 //! Proposes small changes to a program. Most are valid; the reference emulator finds those that are not.
 
 use anyhow::{Context, Result};
-use lifecycle::model::marks::Mark;
-use lifecycle::model::place::{Object, Place, Shape};
+use lifecycle::model::{Mark, Object, Place, Shape};
 use metadata::view::{Resource, Type};
 use value::{Map, PropertyPath, Segment, Value};
 

@@ -10,8 +10,8 @@ mod variants;
 use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
+use lifecycle::model::Object;
 use lifecycle::model::convert::{from_cfn, to_cfn};
-use lifecycle::model::place::Object;
 use metadata::view::Resource;
 use value::Map;
 

@@ -1,8 +1,7 @@
 //! Compares the cloud's model of a resource with its program and its outputs, without the provider's equality rules.
 
 use anyhow::{Result, ensure};
-use lifecycle::model::marks::Mark;
-use lifecycle::model::place::{Object, Place, Shape};
+use lifecycle::model::{Mark, Object, Place, Shape};
 use metadata::view::{Operation, Resource};
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Value};

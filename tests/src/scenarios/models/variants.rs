@@ -79,7 +79,7 @@ fn unescaped(expression: &str) -> String {
 pub fn variants_of(rewrites: &Rewrites, resource: Resource, program: &Map) -> Vec<Map> {
     let mut found: Vec<(Vec<String>, Vec<Value>)> = Vec::new();
     for (path, expression) in resource.property_transforms() {
-        let cases = lifecycle::compare::transforms::split::alternatives(expression);
+        let cases = lifecycle::compare::transform_alternatives(expression);
         let cases = cases.iter().filter_map(|alternative| rewrites.cases.get(&unescaped(&alternative.text))).flatten();
         let steps: Vec<String> = path.split('/').map(str::to_owned).collect();
         let name = steps.iter().rfind(|step| *step != "*").cloned().unwrap_or_default();

@@ -249,7 +249,7 @@ fn advised_id(message: &str) -> Option<&str> {
 /// The spelling that the manual advises for an id that the state has. An object has none.
 fn json_id(kind: Kind, id: &str) -> String {
     let Some(resource) = generated::resource(&kind.token()) else { return id.to_owned() };
-    let names = lifecycle::operations::advice::id_format(resource);
+    let names = lifecycle::advice::id_format(resource);
     let parts = names.split('|').zip(id.split('|')).map(|(name, part)| (name.to_owned(), part.into()));
     serde_json::Value::Object(parts.collect()).to_string()
 }

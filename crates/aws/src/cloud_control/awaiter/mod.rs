@@ -5,9 +5,7 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::common_codes::Kind;
-use lifecycle::cloud::error::CloudErrorKind;
-use lifecycle::cloud::event::{Event, Status};
+use lifecycle::cloud::{CloudErrorKind, CommonCode, Event, Status};
 
 use super::api::RequestError;
 use super::backoff;
@@ -187,7 +185,7 @@ impl Awaiter {
         }
         self.failures += 1;
         self.failing_for = self.failing_for.saturating_add(took);
-        if error.transient && error.code().is_some_and(|code| Kind::of(code) == Kind::Throttled) {
+        if error.transient && error.code().is_some_and(|code| CommonCode::of(code) == CommonCode::Throttled) {
             // Throttling can last long under high parallelism. Only the deadline limits it.
             self.failing_for = Duration::ZERO;
         }

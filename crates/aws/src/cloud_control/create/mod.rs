@@ -1,12 +1,9 @@
 //! One call of create: the read before it, its requests, and what [`mod@verdict`] makes of a failure.
 
-use lifecycle::cloud::codes::Conflict;
-use lifecycle::cloud::ending::Ending;
-use lifecycle::cloud::error::{CloudErrorKind, CreateFailure};
-use lifecycle::cloud::receipt::{Existence, Receipt};
-use lifecycle::cloud::{CloudControl as _, Created, Model, Operation};
-use lifecycle::state::entry::Creation;
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{
+    CloudControl as _, CloudErrorKind, Conflict, CreateFailure, Created, Ending, Existence, Model, Operation, Receipt,
+};
+use lifecycle::state::{Creation, Outline};
 use serde_json::Value as Json;
 use tokio::time::Instant;
 

@@ -6,9 +6,7 @@
 use std::collections::HashSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use lifecycle::cloud::classify::ErrorClass;
-use lifecycle::cloud::error::{CloudError, CloudErrorKind};
-use lifecycle::cloud::{CloudControl as _, Operation, denial};
+use lifecycle::cloud::{CloudControl as _, CloudError, CloudErrorKind, ErrorClass, Operation, is_denial_reported};
 use lifecycle::model::{existence, writes};
 use metadata::view::{Operation as Handler, Properties, Resource, Type};
 use serde_json::Value as Json;
@@ -213,7 +211,7 @@ impl<A: Api> Client<A> {
 fn is_denial(error: &RequestError) -> bool {
     error
         .code()
-        .is_some_and(|code| ErrorClass::of(code) == ErrorClass::AccessDenied || denial::is_reported(&error.message))
+        .is_some_and(|code| ErrorClass::of(code) == ErrorClass::AccessDenied || is_denial_reported(&error.message))
 }
 
 /// The primary identifier, if the desired state has all of its parts.

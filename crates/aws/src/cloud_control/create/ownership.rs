@@ -26,8 +26,8 @@
 use std::cell::LazyCell;
 use std::collections::HashSet;
 
-use lifecycle::cloud::codes::{Conflict, handler_code};
 use lifecycle::cloud::message_patterns::contains_any;
+use lifecycle::cloud::{Conflict, handler_code};
 use serde_json::Value as Json;
 
 /// A resource that an attempt reported, with that attempt's error.

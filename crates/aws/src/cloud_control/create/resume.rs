@@ -20,11 +20,8 @@
 //! old client token is only valid for the old desired state, and a new token would create a second queue or collide
 //! with the first. So the provider waits for the old request and returns its queue as a partial create.
 
-use lifecycle::cloud::ending::{Cause, Ending};
-use lifecycle::cloud::error::{CloudErrorKind, CreateFailure};
-use lifecycle::cloud::event::Event;
-use lifecycle::cloud::{CloudControl as _, Operation};
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{Cause, CloudControl as _, CloudErrorKind, CreateFailure, Ending, Event, Operation};
+use lifecycle::state::Outline;
 use metadata::view::Operation as Handler;
 use tokio::time::Instant;
 

@@ -8,8 +8,8 @@
 //! | anything else | failed, canceled or rejected | removed | | by the resource |
 //! | anything else | open, or rejected and resumed | open | | by the resource |
 
-use lifecycle::cloud::ending::Ending;
-use lifecycle::state::entry::Creation;
+use lifecycle::cloud::Ending;
+use lifecycle::state::Creation;
 
 use super::ownership::Provenance;
 use crate::journal::Outcome;
@@ -133,7 +133,7 @@ impl Note {
 
 #[cfg(test)]
 mod tests {
-    use lifecycle::cloud::ending::Cause;
+    use lifecycle::cloud::Cause;
 
     use super::*;
 

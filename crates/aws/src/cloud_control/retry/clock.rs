@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::codes::Conflict;
+use lifecycle::cloud::Conflict;
 use lifecycle::cloud::message_patterns::{THROTTLED, contains_any};
 
 use super::{Retry, is_handler_crash};

@@ -7,8 +7,7 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use lifecycle::cloud::denial;
-use lifecycle::cloud::ending::Ending;
+use lifecycle::cloud::{Ending, denied_principal, is_denial_reported};
 use lifecycle::model::writes;
 use value::{Map, Value};
 
@@ -98,14 +97,14 @@ impl<A: Api> Client<A> {
         // Cloud Control denies its own API by IAM alone, before a handler runs.
         let is_data_access = matches!(ending, Ending::Failed(_))
             && writes::has_data_access_policy(operation.type_name)
-            && denial::is_reported(message);
+            && is_denial_reported(message);
         let retry = retry::involves_new_role(mutation, code, message, RoleMention::Error);
         if retry != Retry::No && (is_data_access || self.denies_own_role(failed).await) { retry } else { Retry::No }
     }
 
     /// Whether the denied identity is a role in the resource's inputs, and not one as which the request itself runs.
     async fn denies_own_role(&self, failed: FailedRequest<'_>) -> bool {
-        let Some(denied) = denial::named_principal(failed.message).and_then(Role::of_arn) else { return false };
+        let Some(denied) = denied_principal(failed.message).and_then(Role::of_arn) else { return false };
         let is_denied = |role: &Role| role.is(&denied);
         if !self.roles_of(failed).iter().any(is_denied) || self.grants.handler_role.as_ref().is_some_and(is_denied) {
             return false;

@@ -2,14 +2,12 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::classify::ErrorClass;
-use lifecycle::cloud::codes::{Conflict, handler_code};
-use lifecycle::cloud::denial;
 use lifecycle::cloud::message_patterns::{
     ASSUME_ROLE_DENIED, CONNECTION_FAILED, DENIALS, IAM_SUBJECTS, INVALID_MODEL, OPENSEARCH_NOT_PROPAGATED,
     POLICY_NOT_PROPAGATED, RECENTLY_DELETED, ROLE_NOT_PROPAGATED, TEMPORARY, THROTTLED, UNAVAILABLE,
     UNKNOWN_PRINCIPALS, contains_any,
 };
+use lifecycle::cloud::{Conflict, ErrorClass, denied_principal, handler_code};
 
 use super::api::Mutation;
 
@@ -92,7 +90,7 @@ fn may_reject_a_role(mutation: Mutation<'_>, code: &str, message: &str) -> bool 
 /// Returns the policy for a failure shortly after a write to IAM, when any rejection that mentions a role, a principal or
 /// permissions may only be a propagation delay. A denial of a named identity is excluded: it depends on what was written.
 pub(crate) fn blames_a_new_role(mutation: Mutation<'_>, code: &str, message: &str) -> Retry {
-    if denial::named_principal(message).is_some() {
+    if denied_principal(message).is_some() {
         return Retry::No;
     }
     // Ignore the caller's own assumed role, and the names of types such as AWS::Lambda::Permission.

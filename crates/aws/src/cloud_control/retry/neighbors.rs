@@ -8,11 +8,10 @@ use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use lifecycle::cloud::Operation;
-use lifecycle::cloud::classify::ErrorClass;
 use lifecycle::cloud::message_patterns::{
     DELETION_PROTECTED, DENIALS, INVALID_MODEL, NOT_SEEN_YET, STILL_IN_USE, STILL_TAKEN, USED_BY_LISTENER, contains_any,
 };
+use lifecycle::cloud::{ErrorClass, Operation};
 use lifecycle::model::writes;
 use tokio::time::Instant;
 

@@ -1,7 +1,7 @@
 //! Combines the rules for one failure with this process's recent changes, and keeps a create from being duplicated.
 
 use lifecycle::cloud::message_patterns::{ASSUME_ROLE_DENIED, ROLE_NOT_PROPAGATED, contains_any};
-use lifecycle::cloud::{Operation, denial};
+use lifecycle::cloud::{Operation, denied_principal};
 use serde_json::Value as Json;
 
 use super::clock::Policy;
@@ -120,7 +120,7 @@ impl<A: Api> Client<A> {
     }
 
     fn denies_caller(&self, message: &str) -> bool {
-        denial::named_principal(message).is_some_and(|principal| self.location.caller.as_deref() == Some(principal))
+        denied_principal(message).is_some_and(|principal| self.location.caller.as_deref() == Some(principal))
     }
 
     /// Decides whether a recent write of this process to IAM can explain the failure.
@@ -136,7 +136,7 @@ impl<A: Api> Client<A> {
 
         // The caller is often unknown, or handlers run as `roleArn`. In either case, only a change of the denied principal
         // or of a policy can help. The exception is the assumption of a role, which its own trust policy decides.
-        if let Some(principal) = denial::named_principal(message)
+        if let Some(principal) = denied_principal(message)
             && !contains_any(message, ASSUME_ROLE_DENIED)
         {
             let is_new = self.new_roles.named_in(principal, started);

@@ -6,7 +6,7 @@
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::diagnostics::Secrets;
 use tokio::sync::mpsc;
 
 use super::clock::Remaining;

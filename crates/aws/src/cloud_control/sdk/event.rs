@@ -5,7 +5,7 @@ use std::time::{Duration, SystemTime};
 use aws_sdk_cloudcontrol::operation::RequestId;
 use aws_sdk_cloudcontrol::types::{HookProgressEvent, OperationStatus, ProgressEvent};
 use aws_smithy_types::date_time::Format;
-use lifecycle::cloud::event::{Event, Hook, Status};
+use lifecycle::cloud::{Event, Hook, Status};
 
 use super::malformed;
 use crate::cloud_control::api::RequestError;

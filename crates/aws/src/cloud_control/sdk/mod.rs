@@ -16,9 +16,7 @@ use aws_sdk_cloudcontrol::operation::get_resource_request_status::{
 use aws_sdk_cloudcontrol::operation::update_resource::{UpdateResource, UpdateResourceInput};
 use aws_sdk_cloudcontrol::types::{OperationStatus, ResourceRequestStatusFilter};
 use aws_smithy_types::retry::RetryConfig;
-use lifecycle::cloud::common_codes::Kind;
-use lifecycle::cloud::error::CloudErrorKind;
-use lifecycle::cloud::event::Event;
+use lifecycle::cloud::{CloudErrorKind, CommonCode, Event};
 
 use super::api::{Api, Mutation, RequestError};
 use super::failure::NO_REASON;
@@ -221,14 +219,17 @@ where
             let status = context.raw().status().as_u16();
             let message = context.err().message().unwrap_or(NO_REASON).to_owned();
             match context.err().code().map(code_name) {
-                Some(code) => match Kind::of(code) {
-                    Kind::Credentials | Kind::Signature => {
+                Some(code) => match CommonCode::of(code) {
+                    CommonCode::Credentials | CommonCode::Signature => {
                         let kind =
                             CloudErrorKind::Credentials { next: rejection::next_step(code, Some(context.raw())) };
                         (kind, format!("{code}: {message}"), false)
                     }
-                    kind @ (Kind::Throttled | Kind::Denied | Kind::RegionDisabled | Kind::Other) => {
-                        let transient = status >= 500 || kind == Kind::Throttled;
+                    kind @ (CommonCode::Throttled
+                    | CommonCode::Denied
+                    | CommonCode::RegionDisabled
+                    | CommonCode::Other) => {
+                        let transient = status >= 500 || kind == CommonCode::Throttled;
                         (CloudErrorKind::Service { code: code.to_owned() }, message, transient)
                     }
                 },

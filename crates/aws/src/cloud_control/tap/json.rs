@@ -1,8 +1,7 @@
 //! Formats Cloud Control responses and errors for the RPC log.
 
 use cfn::json::depth;
-use lifecycle::cloud::error::CloudErrorKind;
-use lifecycle::cloud::event::{Event, Hook};
+use lifecycle::cloud::{CloudErrorKind, Event, Hook};
 use serde_json::{Map as JsonMap, Value as Json, json};
 use value::MAX_DEPTH;
 

@@ -5,8 +5,8 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use lifecycle::cloud::event::Event;
-use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::cloud::Event;
+use lifecycle::diagnostics::Secrets;
 use serde_json::{Value as Json, json};
 
 use super::api::{Api, Mutation, RequestError};
@@ -163,8 +163,7 @@ impl<A: Api> Api for Tapped<A> {
 mod tests {
     use std::time::Duration;
 
-    use lifecycle::cloud::error::CloudErrorKind;
-    use lifecycle::cloud::event::{Hook, Status};
+    use lifecycle::cloud::{CloudErrorKind, Hook, Status};
 
     use super::*;
 

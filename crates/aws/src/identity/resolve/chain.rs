@@ -8,7 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use lifecycle::diagnostics::commands::aws_for_profile;
+use lifecycle::diagnostics::aws_for_profile;
 
 use super::profiles::Profile;
 use super::{DEFAULT_PROFILE_VARIABLE, PROFILE_SETTING, PROFILE_VARIABLE, Resolver, expand_home, first_set};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
 
-use lifecycle::diagnostics::suggest;
+use lifecycle::diagnostics::closest;
 
 use super::ini::{self, Section};
 use crate::identity::MissingCredentials;
@@ -122,7 +122,7 @@ impl Profiles {
 
         MissingCredentials::new(
             format!("AWS profile `{name}` (`{setting}`) not found: {cause}"),
-            match suggest::closest(name, names()) {
+            match closest(name, names()) {
                 Some(closest) => {
                     format!("did you mean `{closest}`? Correct `{setting}`, or create the profile with `aws configure`")
                 }

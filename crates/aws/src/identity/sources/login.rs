@@ -7,8 +7,7 @@ use aws_config::provider_config::ProviderConfig;
 use aws_credential_types::provider::{self, ProvideCredentials as _};
 use aws_sdk_signin::operation::create_o_auth2_token::CreateOAuth2TokenError;
 use aws_types::SdkConfig;
-use lifecycle::diagnostics::commands::aws_for_profile;
-use lifecycle::diagnostics::hints::CHECK_NETWORK;
+use lifecycle::diagnostics::{CHECK_NETWORK, aws_for_profile};
 
 use super::cache_lock;
 use crate::causes::causes;

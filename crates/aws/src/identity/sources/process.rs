@@ -4,7 +4,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use aws_credential_types::{Credentials, provider};
-use lifecycle::diagnostics::commands::aws_for_profile;
+use lifecycle::diagnostics::aws_for_profile;
 use tokio::io::AsyncReadExt as _;
 use tokio::process::Command;
 

@@ -49,7 +49,7 @@
 mod audit;
 mod conflict;
 mod decision;
-pub mod document;
+pub(crate) mod document;
 mod edit;
 mod live;
 mod merge;
@@ -59,7 +59,7 @@ mod prune;
 mod resend;
 pub(crate) mod reverted;
 mod unlisted;
-pub mod verify;
+pub(crate) mod verify;
 
 use std::fmt;
 

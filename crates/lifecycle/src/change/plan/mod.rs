@@ -5,9 +5,9 @@
 mod coexistence;
 pub(crate) mod emit;
 pub(crate) mod evidence;
-pub mod ignore;
+pub(crate) mod ignore;
 mod probe;
-pub mod replacement;
+pub(crate) mod replacement;
 pub(crate) mod sets;
 pub(crate) mod walk;
 pub(crate) mod withheld;

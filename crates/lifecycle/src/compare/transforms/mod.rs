@@ -11,10 +11,10 @@
 
 pub(crate) mod budget;
 mod edit;
-pub mod evaluate;
+pub(crate) mod evaluate;
 pub(crate) mod locate;
 pub(crate) mod report;
-pub mod split;
+pub(crate) mod split;
 mod unknowns;
 
 use std::cell::{OnceCell, RefCell};

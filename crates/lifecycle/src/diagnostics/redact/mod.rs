@@ -20,7 +20,7 @@ use value::{Map, Value};
 use matcher::{MIN_SECRET_LENGTH, SecretMatcher};
 
 mod encodings;
-pub mod matcher;
+pub(crate) mod matcher;
 
 /// Shorter strings inside secret JSON are usually keywords, which also occur in messages.
 const MIN_LEAF_LENGTH: usize = 8;

@@ -11,7 +11,7 @@ mod affixes;
 mod fit;
 pub(crate) mod former;
 pub(crate) mod nested;
-pub mod origin;
+pub(crate) mod origin;
 mod random;
 mod stems;
 

@@ -2,8 +2,10 @@
 //!
 //! Keys of maps and free-form JSON are user data and are never renamed. Secrets are unwrapped; unknowns are errors.
 
-pub mod from_cfn;
-pub mod to_cfn;
+pub(crate) mod from_cfn;
+pub(crate) mod to_cfn;
+
+pub use from_cfn::VERBATIM_KEYS;
 
 pub use from_cfn::from_cfn;
 pub(crate) use to_cfn::kind_name;

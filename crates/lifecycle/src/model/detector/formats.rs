@@ -34,7 +34,7 @@ pub(super) fn has_credential(text: &str) -> bool {
     MARKERS.iter().any(|marker| text.contains(marker))
         || url_passwords(text).next().is_some()
         || text.split(|it| !is_word(it) && it != '.').any(is_token)
-        || text.match_indices(['=', ':']).any(|(at, sign)| assigns_credential(&text[..at], sign, &text[at + 1..]))
+        || assigned(text).next().is_some()
 }
 
 fn is_word(character: char) -> bool {
@@ -43,11 +43,15 @@ fn is_word(character: char) -> bool {
 
 /// The passwords of URLs, and the first word of each value that is assigned to a credential's name.
 pub(super) fn passwords(text: &str) -> impl Iterator<Item = &str> {
-    let signs = text.match_indices(['=', ':']);
-    let assigned = signs.filter(|(at, sign)| assigns_credential(&text[..*at], sign, &text[at + 1..]));
     let is_end = |it: char| it.is_whitespace() || "\"'\\;&,=".contains(it);
-    let values = assigned.filter_map(move |(at, _)| text[at + 1..].split(is_end).find(|word| !word.is_empty()));
+    let values = assigned(text).filter_map(move |rest| rest.split(is_end).find(|word| !word.is_empty()));
     values.chain(url_passwords(text))
+}
+
+/// The text after each sign that assigns to a credential's name.
+fn assigned(text: &str) -> impl Iterator<Item = &str> {
+    let parts = text.match_indices(['=', ':']).map(|(at, sign)| (&text[..at], sign, &text[at + 1..]));
+    parts.filter(|(before, sign, after)| assigns_credential(before, sign, after)).map(|(.., after)| after)
 }
 
 fn url_passwords(text: &str) -> impl Iterator<Item = &str> {

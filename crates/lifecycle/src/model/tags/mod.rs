@@ -6,7 +6,7 @@ use value::Value;
 
 pub use rules::{TagRules, is_managed};
 
-pub mod defaults;
+pub(crate) mod defaults;
 pub(crate) mod ignored;
 pub(crate) mod immutable;
 mod names;

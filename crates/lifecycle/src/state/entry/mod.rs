@@ -14,7 +14,7 @@
 mod codec;
 mod input_marks;
 mod keys;
-pub mod logged;
+pub(crate) mod logged;
 mod pending;
 mod placement;
 mod summary;

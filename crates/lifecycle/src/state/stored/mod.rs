@@ -5,10 +5,10 @@
 mod adopted;
 mod ambiguous;
 mod assumed;
-pub mod canonical;
+pub(crate) mod canonical;
 mod evidence;
 mod extended;
-pub mod listed;
+pub(crate) mod listed;
 mod marks;
 mod program_values;
 mod suppressed_edits;

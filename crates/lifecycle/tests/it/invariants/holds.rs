@@ -6,8 +6,8 @@
 //! - The order of an unordered list never matters.
 //! - No secret appears in plaintext.
 
+use lifecycle::model::Object;
 use lifecycle::model::convert::{from_cfn, to_cfn};
-use lifecycle::model::place::Object;
 use metadata::view::{Operation, Resource};
 use serde_json::Value as Json;
 use value::Map;

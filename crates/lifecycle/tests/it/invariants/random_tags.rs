@@ -3,10 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle::model::requests::{CheckResult, Code, Settings};
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::model::tags::TagRules;
-use lifecycle::requests::CheckRequest;
+use lifecycle::model::{ResourceType, TagRules};
+use lifecycle::{CheckRequest, CheckResult, Code, Settings};
 use metadata::model::Type::{self, Any, Boolean, String as Text};
 use metadata::model::{Tags, TagsStyle};
 use metadata::view::Resource;

@@ -5,8 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle::model::marks::Mark;
-use lifecycle::model::place::{Object, Place, Shape};
+use lifecycle::model::{Mark, Object, Place, Shape};
 use metadata::view::{Property, Resource, Type};
 use value::{Map, PropertyPath, Value};
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle::model::place::Object;
-use lifecycle::state::stored::canonical;
+use lifecycle::model::Object;
+use lifecycle::state::canonical_inputs;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 
@@ -45,7 +45,7 @@ impl Input {
 
     pub fn program(self, value: &str) -> Json {
         // An SDK gives each scalar its declared type.
-        json_of(canonical::inputs(&outputs(self.resource, &self.model(value)), Object::of(self.resource)).into_owned())
+        json_of(canonical_inputs(&outputs(self.resource, &self.model(value)), Object::of(self.resource)).into_owned())
     }
 
     pub async fn deploy(self, history: History, value: &str, read: &str) -> Deployment {

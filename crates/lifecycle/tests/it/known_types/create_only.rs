@@ -1,6 +1,6 @@
 //! Updates whose caller disregards a replacement that Diff has planned.
 
-use lifecycle::model::requests::Code;
+use lifecycle::Code;
 use serde_json::json;
 
 use super::{json_of, outputs, resource};

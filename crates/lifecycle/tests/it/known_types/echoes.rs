@@ -1,6 +1,6 @@
 //! Write-only secrets that a read returns under another name.
 
-use lifecycle::change::predict;
+use lifecycle::change::{predict_create, predict_update};
 use serde_json::{Value as Json, json};
 use value::Map;
 
@@ -152,6 +152,6 @@ async fn echo_is_plain_again_once_the_read_lacks_the_secret() {
 #[test]
 fn echo_is_secret_in_a_preview() {
     let inputs = props(machine(secret("canary")));
-    assert!(predict::create(resource(MACHINE), &inputs)["definitionString"].is_secret());
-    assert!(predict::update(resource(MACHINE), &Map::new(), None, &inputs)["definitionString"].is_secret());
+    assert!(predict_create(resource(MACHINE), &inputs)["definitionString"].is_secret());
+    assert!(predict_update(resource(MACHINE), &Map::new(), None, &inputs)["definitionString"].is_secret());
 }

@@ -1,7 +1,7 @@
 //! Secrets that a read also returns in another encoding.
 
+use lifecycle::model::Object;
 use lifecycle::model::convert::to_cfn;
-use lifecycle::model::place::Object;
 use serde_json::{Value as Json, json};
 
 use super::resource;

@@ -1,7 +1,7 @@
 //! Changes that someone makes to a firewall in the console, and the same kinds of change in other types.
 
+use lifecycle::model::Object;
 use lifecycle::model::convert::to_cfn;
-use lifecycle::model::place::Object;
 use serde_json::{Value as Json, json};
 
 use super::resource;
@@ -137,7 +137,7 @@ async fn write_only_secret_or_one_at_the_top_level_leaves_its_neighbors_plain() 
 
         // Without the write-only values that the state carries over.
         let mut live = props(read);
-        lifecycle::state::secrets::mark(&props(program), &mut live, Object::of(resource(token)));
+        lifecycle::state::mark_secrets(&props(program), &mut live, Object::of(resource(token)));
         assert!(!live.values().any(value::Value::contains_secret), "{live:?}");
     }
 }

@@ -1,6 +1,6 @@
 //! Values that do not come from the program: imported values and generated names.
 
-use lifecycle::requests::DiffResult;
+use lifecycle::DiffResult;
 use serde_json::json;
 
 use crate::known_types::json_of;

@@ -1,6 +1,6 @@
 //! Numbers that AWS returns as -1 where they have no meaning.
 
-use lifecycle::requests::CreateRequest;
+use lifecycle::CreateRequest;
 use serde_json::{Value as Json, json};
 
 use super::resource;

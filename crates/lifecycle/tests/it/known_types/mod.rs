@@ -1,9 +1,8 @@
 //! Diff behavior of popular resource types, using their real metadata.
 
 use lifecycle::model::convert::from_cfn;
-use lifecycle::model::requests::ChangeKind;
-use lifecycle::requests::DiffResult;
-use lifecycle::state::refresh::refresh;
+use lifecycle::state::refresh;
+use lifecycle::{ChangeKind, DiffResult};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 use value::Map;
@@ -313,8 +312,7 @@ fn stable_outputs_of_known_types_stay_known() {
         let mut olds = state(json!({ "arn": "known", fixed: "known" }), json!({}));
         olds.extend(other.map(|other| (other.to_owned(), "known".into())));
 
-        let outputs =
-            lifecycle::change::predict::update(resource(token), &olds, checkpoint::inputs(&olds), &props(own));
+        let outputs = lifecycle::change::predict_update(resource(token), &olds, checkpoint::inputs(&olds), &props(own));
         assert_eq!(outputs.get(fixed), Some(&"known".into()), "{token}");
         if let Some(other) = other {
             assert!(outputs[other].is_unknown(), "{token}.{other}");

@@ -1,8 +1,7 @@
 //! Generated names that AWS accepts.
 
-use lifecycle::inputs::autoname::looks_generated_by;
-use lifecycle::model::requests::Settings;
-use lifecycle::requests::CheckRequest;
+use lifecycle::inputs::looks_generated_by;
+use lifecycle::{CheckRequest, Settings};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 use value::Value;

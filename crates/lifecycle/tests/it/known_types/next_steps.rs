@@ -1,7 +1,6 @@
 //! The next step for messages whose code would suggest another one.
 
-use lifecycle::operations::advice;
-use lifecycle::operations::advice::collision::Facts;
+use lifecycle::advice::{self, CollisionFacts};
 use value::Map;
 
 use super::resource;
@@ -10,7 +9,7 @@ use crate::support::values::urn;
 
 fn next_step(token: &str, code: &str, message: &str) -> String {
     let error = service_error(code, &format!("operation CREATE failed with {code:?}: {message}"));
-    let text = advice::create(resource(token), &urn("thing"), &Map::new(), &error, &Facts::default());
+    let text = advice::create(resource(token), &urn("thing"), &Map::new(), &error, &CollisionFacts::default());
     text.split_once("next step: ").map(|(_, step)| step.to_owned()).unwrap_or_default()
 }
 

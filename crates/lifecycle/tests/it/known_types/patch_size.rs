@@ -1,6 +1,6 @@
 //! Updates whose patch exceeds Cloud Control's limit.
 
-use lifecycle::model::requests::Code;
+use lifecycle::Code;
 use serde_json::{Value as Json, json};
 
 use crate::support::deployment::{Deployment, History};

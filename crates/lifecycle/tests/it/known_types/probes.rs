@@ -1,7 +1,6 @@
 //! The Diff without a Check by which the engine asks whether a dependent must be deleted first.
 
-use lifecycle::model::requests::{ChangeKind, Settings};
-use lifecycle::requests::{CheckRequest, DiffResult};
+use lifecycle::{ChangeKind, CheckRequest, DiffResult, Settings};
 use metadata::view::{Operation, Property, Resource};
 use value::{Map, Unknown, Urn, Value};
 

@@ -1,7 +1,7 @@
 //! Regression tests for reported bugs in specific types: replacement order, warnings and create-only siblings.
 
+use lifecycle::ChangeKind;
 use lifecycle::cloud::{CloudError, CloudErrorKind};
-use lifecycle::model::requests::ChangeKind;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 
@@ -180,8 +180,7 @@ fn rejections_that_no_input_can_fix_suggest_a_replacement() {
         let kind = CloudErrorKind::Service { code: "ValidationException".to_owned() };
         let error = CloudError::new(kind, format!("Model validation failed ({violation})"));
         let urn = crate::known_types::values::urn("thing");
-        let message =
-            lifecycle::operations::advice::unsettled_update(resource("pipes:Pipe"), &Default::default(), &urn, &error);
+        let message = lifecycle::advice::unsettled_update(resource("pipes:Pipe"), &Default::default(), &urn, &error);
         assert_eq!(message.contains("--replace"), expected, "{message}");
     }
 }

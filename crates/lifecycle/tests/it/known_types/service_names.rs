@@ -4,10 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cfn::java_pattern::{self, Pattern};
-use lifecycle::inputs::autoname::looks_generated_by;
-use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::{AutoNamingSettings, CheckResult, Settings};
-use lifecycle::requests::CheckRequest;
+use lifecycle::inputs::{Schema, looks_generated_by};
+use lifecycle::{AutoNamingSettings, CheckRequest, CheckResult, Settings};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 

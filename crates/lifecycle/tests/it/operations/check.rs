@@ -1,7 +1,6 @@
 //! Check: nulls, names and validation.
 
-use lifecycle::model::requests::{CheckResult, Code, Settings};
-use lifecycle::requests::CheckRequest;
+use lifecycle::{CheckRequest, CheckResult, Code, Settings};
 use metadata::model::Type::{self, Any, Boolean, Enum, Integer, Number, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};

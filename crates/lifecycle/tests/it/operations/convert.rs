@@ -1,7 +1,7 @@
 //! Conversion between SDK and CloudFormation values.
 
+use lifecycle::model::Object;
 use lifecycle::model::convert::{from_cfn, to_cfn};
-use lifecycle::model::place::Object;
 use metadata::model::Type::{self, Any, Integer, Number, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};

@@ -3,8 +3,7 @@
 use std::time::Duration;
 
 use lifecycle::cloud::CreateFailure;
-use lifecycle::model::requests::Code;
-use lifecycle::requests::{CreateRequest, DeleteRequest};
+use lifecycle::{Code, CreateRequest, DeleteRequest};
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
 use serde_json::{Value as Json, json};

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle::model::requests::{CheckResult, Code, Settings};
-use lifecycle::model::tags::defaults::replacement_warning;
-use lifecycle::requests::CheckRequest;
+use lifecycle::model::default_tags_warning;
+use lifecycle::{CheckRequest, CheckResult, Code, Settings};
 use metadata::model::Type::{self, Any, Boolean, String as Text};
 use metadata::model::{self, Tags, TagsStyle};
 use metadata::view::Resource;
@@ -246,7 +245,7 @@ fn replacement_caused_only_by_tags_warns() {
         found.tags = model.tags.clone();
         found.create_only = paths(&["name", "tags"]);
     });
-    let warning = |replaces: &[&str]| replacement_warning(fixed, &paths(replaces));
+    let warning = |replaces: &[&str]| default_tags_warning(fixed, &paths(replaces));
     assert_eq!(
         warning(&["tags"]).unwrap(),
         "changing tags replaces the resource: AWS::Test::Thing accepts tags only at creation"

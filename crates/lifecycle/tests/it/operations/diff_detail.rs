@@ -1,7 +1,6 @@
 //! Paths and change kinds in the detailed diff.
 
-use lifecycle::model::requests::ChangeKind;
-use lifecycle::requests::DiffResult;
+use lifecycle::{ChangeKind, DiffResult};
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};

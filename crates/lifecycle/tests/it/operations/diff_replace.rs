@@ -1,6 +1,6 @@
 //! Replacement triggers and ordering.
 
-use lifecycle::model::requests::ChangeKind::{self, AddReplace, DeleteReplace, Update, UpdateReplace};
+use lifecycle::ChangeKind::{self, AddReplace, DeleteReplace, Update, UpdateReplace};
 use metadata::model::ReplacementStrategy;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;

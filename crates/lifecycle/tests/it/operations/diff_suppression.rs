@@ -1,6 +1,6 @@
 //! Apparent differences that Diff must not report.
 
-use lifecycle::model::requests::ChangeKind;
+use lifecycle::ChangeKind;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};

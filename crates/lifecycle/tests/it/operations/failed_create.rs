@@ -1,7 +1,7 @@
 //! The next run completes a partially failed create.
 
+use lifecycle::CreateRequest;
 use lifecycle::cloud::CreateFailure;
-use lifecycle::requests::CreateRequest;
 use metadata::model::Type::{Boolean, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};

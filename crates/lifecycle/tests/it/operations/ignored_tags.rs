@@ -2,12 +2,8 @@
 
 use std::sync::LazyLock;
 
-use lifecycle::model::place::Object;
-use lifecycle::model::requests::Settings;
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::model::tags::TagRules;
-use lifecycle::requests::CheckRequest;
-use lifecycle::state;
+use lifecycle::model::{Object, ResourceType, TagRules};
+use lifecycle::{CheckRequest, Settings, state};
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
@@ -164,7 +160,7 @@ fn ignored_tags_in_maps_are_not_touched() {
 
 #[test]
 fn reads_and_imports_do_not_show_ignored_tags() {
-    let project = |subject: ResourceType, live: Json| state::import::project(&props(live), Object::of(subject));
+    let project = |subject: ResourceType, live: Json| state::project_import(&props(live), Object::of(subject));
     let live = json!({ "name": "n", "tags": [tag("owner", "x"), tag("a", "1"), tag("cost:y", "2")] });
     assert_eq!(project(lists(), live.clone()), props(json!({ "name": "n", "tags": [tag("a", "1")] })));
     let mapped = json!({ "tags": { "owner": "x", "a": "1" } });
@@ -172,9 +168,8 @@ fn reads_and_imports_do_not_show_ignored_tags() {
     assert_eq!(project(maps(), json!({ "tags": { "owner": "x" } })), props(json!({})));
 
     // Refresh preserves the program's ignored tags and reports drift in the others.
-    let refresh = |inputs: Json, live: Json| {
-        state::refresh::refresh(lists(), &props(inputs), &props(live.clone()), &props(live)).inputs
-    };
+    let refresh =
+        |inputs: Json, live: Json| state::refresh(lists(), &props(inputs), &props(live.clone()), &props(live)).inputs;
     let own = json!({ "tags": [tag("a", "1"), tag("owner", "mine")] });
     assert_eq!(refresh(own.clone(), live), props(own));
     let drifted = json!({ "tags": [tag("owner", "x"), tag("a", "2")] });

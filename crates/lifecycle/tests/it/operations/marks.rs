@@ -1,6 +1,6 @@
 //! Lookup of path annotations such as create-only.
 
-use lifecycle::model::marks::{Cursor, Mark};
+use lifecycle::model::{Cursor, Mark};
 
 use crate::operations::models::*;
 

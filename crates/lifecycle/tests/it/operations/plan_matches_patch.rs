@@ -1,7 +1,7 @@
 //! The plan and the patch contain the same changes.
 
+use lifecycle::ChangeKind::{self, Add, Delete, Update as Changed};
 use lifecycle::model::convert::from_cfn;
-use lifecycle::model::requests::ChangeKind::{self, Add, Delete, Update as Changed};
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};

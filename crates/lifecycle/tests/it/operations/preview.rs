@@ -1,6 +1,6 @@
 //! Outputs in previews.
 
-use lifecycle::requests::CreateRequest;
+use lifecycle::CreateRequest;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};

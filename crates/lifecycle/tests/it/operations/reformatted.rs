@@ -1,6 +1,6 @@
 //! Values that services reformat: JSON documents, enums and numbers.
 
-use lifecycle::model::requests::ChangeKind;
+use lifecycle::ChangeKind;
 use metadata::model::Property;
 use metadata::model::Type::{self, Any, Integer, Number, String as Text};
 use metadata::view::Resource;

@@ -6,15 +6,14 @@ use std::sync::{Arc, LazyLock, Mutex};
 
 use futures_util::FutureExt as _;
 use lifecycle::cloud::CloudControl;
-use lifecycle::diagnostics::commands::ProviderFlags;
-use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::{CheckResult, Settings};
-use lifecycle::model::resource_type::ResourceType;
+use lifecycle::diagnostics::ProviderFlags;
+use lifecycle::inputs::Schema;
+use lifecycle::model::ResourceType;
 use lifecycle::model::shared_lists::SharedList;
-use lifecycle::records::{Namesake, Records};
-use lifecycle::requests::{self, CheckRequest, CreateRequest, DeleteRequest, DiffResult};
-use lifecycle::step::Steps;
-use lifecycle::{Absence, Lifecycle, SchemaSource};
+use lifecycle::{
+    Absence, CheckRequest, CheckResult, CreateRequest, DeleteRequest, DiffResult, Lifecycle, Namesake, Records,
+    SchemaSource, Settings, Steps,
+};
 use metadata::view::{Properties, Resource, Type};
 use serde_json::{Map as JsonMap, Value as Json, json};
 use value::Map;
@@ -158,7 +157,7 @@ pub fn check_against(
 
 pub fn diff(ty: impl Into<ResourceType>, request: &DiffRequest) -> DiffResult {
     let DiffRequest { id, urn, olds, news, old_inputs, ignore_changes } = request.clone();
-    of(ty).diff(&requests::DiffRequest { id, urn, state: decode(olds), news, old_inputs, ignore_changes })
+    of(ty).diff(&lifecycle::DiffRequest { id, urn, state: decode(olds), news, old_inputs, ignore_changes })
 }
 
 pub async fn create(
@@ -176,7 +175,7 @@ pub async fn read(
     cloud: &impl CloudControl,
 ) -> Result<Option<ReadFound>, Failure> {
     let ReadRequest { id, urn, properties, inputs, timeout } = request;
-    let request = requests::ReadRequest { id, urn, state: decode(properties.unwrap_or_default()), inputs, timeout };
+    let request = lifecycle::ReadRequest { id, urn, state: decode(properties.unwrap_or_default()), inputs, timeout };
     let found = of(ty).read(request, cloud).await?;
     Ok(found.map(|found| ReadFound { id: found.id, properties: encode(found.state), inputs: found.inputs }))
 }
@@ -188,7 +187,7 @@ pub async fn update(
 ) -> Result<Map, Failure> {
     let UpdateRequest { id, urn, olds, news, old_inputs, ignore_changes, timeout, preview } = request;
     let request =
-        requests::UpdateRequest { id, urn, state: decode(olds), news, old_inputs, ignore_changes, timeout, preview };
+        lifecycle::UpdateRequest { id, urn, state: decode(olds), news, old_inputs, ignore_changes, timeout, preview };
     Ok(encode(of(ty).update(request, cloud).await?))
 }
 

@@ -6,8 +6,7 @@
 use std::ops::{Deref, DerefMut};
 use std::sync::MutexGuard;
 
-use lifecycle::model::requests::{CheckResult, Settings};
-use lifecycle::requests::DiffResult;
+use lifecycle::{CheckResult, DiffResult, Settings};
 use serde_json::{Value as Json, json};
 use value::Map;
 

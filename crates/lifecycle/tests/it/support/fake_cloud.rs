@@ -2,11 +2,12 @@
 
 use std::sync::Mutex;
 
-use lifecycle::cloud::error::CloudErrorKind;
-use lifecycle::cloud::receipt::{Receipt, RecordedCreate};
-use lifecycle::cloud::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{
+    CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, Receipt, RecordedCreate,
+    UpdateFailure,
+};
+use lifecycle::diagnostics::Secrets;
+use lifecycle::state::Outline;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 

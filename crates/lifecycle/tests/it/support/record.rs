@@ -1,8 +1,7 @@
 //! Drives one resource through its lifecycle, and stores what the engine stores.
 
-use lifecycle::model::requests::{CheckResult, Settings};
-use lifecycle::model::resource_type::ResourceType;
-use lifecycle::requests::{CheckRequest, CreateRequest, DiffResult};
+use lifecycle::model::ResourceType;
+use lifecycle::{CheckRequest, CheckResult, CreateRequest, DiffResult, Settings};
 use value::{Map, Urn};
 
 use super::calls;

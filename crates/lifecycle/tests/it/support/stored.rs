@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use lifecycle::model::requests::Code;
-use lifecycle::requests;
-use lifecycle::state::entry::{Placement, StateEntry};
+use lifecycle::Code;
+use lifecycle::state::{Placement, StateEntry};
 use value::{Map, Urn, Value};
 
 pub fn decode(stored: Map) -> StateEntry {
@@ -78,11 +77,11 @@ pub struct CreateResult {
     pub properties: Map,
 }
 
-impl From<requests::Failure> for Failure {
-    fn from(failure: requests::Failure) -> Self {
+impl From<lifecycle::Failure> for Failure {
+    fn from(failure: lifecycle::Failure) -> Self {
         match failure {
-            requests::Failure::Refused { code, message } => Self::Refused { code, message },
-            requests::Failure::InitFailed { id, state, inputs, message } => {
+            lifecycle::Failure::Refused { code, message } => Self::Refused { code, message },
+            lifecycle::Failure::InitFailed { id, state, inputs, message } => {
                 Self::InitFailed { id, properties: encode(*state), inputs, message }
             }
         }

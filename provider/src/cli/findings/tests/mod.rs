@@ -4,7 +4,7 @@ mod old_resources;
 
 use std::collections::BTreeSet;
 
-use lifecycle::diagnostics::commands::Pulumi;
+use lifecycle::diagnostics::Pulumi;
 use serde_json::{Value as Json, json};
 
 use super::*;

@@ -18,8 +18,8 @@
 use std::collections::BTreeMap;
 
 use aws::services::ObjectLocation;
-use lifecycle::requests::Failure;
-use lifecycle::state::entry::{Placement, REPLACED, StateEntry, UNFINISHED, without_envelopes};
+use lifecycle::Failure;
+use lifecycle::state::{Placement, REPLACED, StateEntry, UNFINISHED, without_envelopes};
 use value::{Map, Unknown, Value};
 
 use crate::resources::inputs::{field, recorded};

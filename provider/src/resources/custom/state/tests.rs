@@ -1,4 +1,4 @@
-use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::diagnostics::Secrets;
 use serde_json::{Value as Json, json};
 
 use super::*;

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use aws::services::MAX_URL_VALIDITY;
-use lifecycle::diagnostics::redact::Secrets;
+use lifecycle::diagnostics::Secrets;
 use lifecycle::model::detector;
 use value::{Map, Value};
 

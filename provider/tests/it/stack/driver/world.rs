@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
-use lifecycle::model::dynamic_type;
+use lifecycle::model::intern_type;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 use tokio::sync::Notify;
@@ -222,7 +222,7 @@ impl World {
     fn metadata(&self, type_name: &str) -> Resource {
         let Some(schema) = self.schemas.get(type_name) else { return generated::resource_by_cfn(type_name).unwrap() };
         let schema = cfn::ResourceSchema::from_value(schema.clone()).unwrap();
-        dynamic_type::intern(&lowering::single::metadata(&schema, &Default::default()).unwrap()).unwrap()
+        intern_type(&lowering::single::metadata(&schema, &Default::default()).unwrap()).unwrap()
     }
 
     fn id_property(&self, type_name: &str) -> &'static str {

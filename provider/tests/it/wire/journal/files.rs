@@ -4,9 +4,8 @@ use std::fs;
 use std::time::Duration;
 
 use aws::journal::{Entry, Journal, Place};
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl, CreateFailure};
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{CloudControl, CreateFailure, RecordedCreate};
+use lifecycle::state::Outline;
 
 use super::{HOUR, create, desired, files, folder, is_kept, killed};
 use crate::wire::script::{Harness, URN, operation};

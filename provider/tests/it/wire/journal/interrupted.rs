@@ -2,8 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::CloudControl;
-use lifecycle::cloud::receipt::RecordedCreate;
+use lifecycle::cloud::{CloudControl, RecordedCreate};
 
 use super::{HOUR, create, desired, folder, is_kept, killed};
 use crate::wire::script::{Harness, URN, operation};

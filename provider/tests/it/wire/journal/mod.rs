@@ -5,9 +5,8 @@ use std::path::Path;
 use std::time::Duration;
 
 use aws::journal::{Journal, Place};
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl, CreateFailure};
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{CloudControl, CreateFailure, RecordedCreate};
+use lifecycle::state::Outline;
 use serde_json::{Value as Json, json};
 use tempfile::TempDir;
 

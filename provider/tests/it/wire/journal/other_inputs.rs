@@ -1,7 +1,7 @@
 //! An interrupted create that is retried with different inputs.
 
 use lifecycle::cloud::{CloudControl, CreateFailure};
-use lifecycle::state::outline::Outline;
+use lifecycle::state::Outline;
 use serde_json::json;
 
 use super::{HOUR, create, folder, is_kept, killed};

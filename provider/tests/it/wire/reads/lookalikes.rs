@@ -1,9 +1,8 @@
 //! Reads that return `errors-5xx` when the metric filter `errors` is requested.
 
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation};
-use lifecycle::model::requests::Code;
-use lifecycle::state::outline::Outline;
+use lifecycle::Code;
+use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation, RecordedCreate};
+use lifecycle::state::Outline;
 use serde_json::{Value as Json, json};
 
 use crate::support::calls;

@@ -1,8 +1,7 @@
 //! The one clock of an operation's retries, and the time until ordinary mistakes fail.
 
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation};
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation, RecordedCreate};
+use lifecycle::state::Outline;
 use serde_json::json;
 use tokio::time::{Duration, sleep};
 

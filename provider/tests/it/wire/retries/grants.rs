@@ -1,8 +1,7 @@
 //! Roles and policies that another provider has just written, so that this process has no record of them.
 
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation};
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation, RecordedCreate};
+use lifecycle::state::Outline;
 use serde_json::{Value as Json, json};
 
 use crate::wire::ownership::HOUR;

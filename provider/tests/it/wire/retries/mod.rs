@@ -9,10 +9,9 @@ mod turns;
 
 use std::time::Duration;
 
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl as _, Operation};
-use lifecycle::requests::CreateRequest;
-use lifecycle::state::outline::Outline;
+use lifecycle::CreateRequest;
+use lifecycle::cloud::{CloudControl as _, Operation, RecordedCreate};
+use lifecycle::state::Outline;
 use serde_json::json;
 
 use super::models;

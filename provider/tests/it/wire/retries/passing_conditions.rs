@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl as _, CreateFailure};
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{CloudControl as _, CreateFailure, RecordedCreate};
+use lifecycle::state::Outline;
 use serde_json::json;
 
 use crate::wire::ownership::HOUR;

@@ -1,9 +1,8 @@
 //! The status lines of retries.
 
-use lifecycle::cloud::receipt::RecordedCreate;
-use lifecycle::cloud::{CloudControl as _, Operation};
-use lifecycle::diagnostics::redact::Secrets;
-use lifecycle::state::outline::Outline;
+use lifecycle::cloud::{CloudControl as _, Operation, RecordedCreate};
+use lifecycle::diagnostics::Secrets;
+use lifecycle::state::Outline;
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;

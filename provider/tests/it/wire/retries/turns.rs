@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use lifecycle::cloud::{CloudControl as _, CloudErrorKind, CreateFailure, Operation};
-use lifecycle::state::outline::Outline;
+use lifecycle::state::Outline;
 use serde_json::json;
 
 use crate::wire::ownership::HOUR;

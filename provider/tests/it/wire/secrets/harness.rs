@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
+use lifecycle::model::Object;
 use lifecycle::model::convert::to_cfn;
-use lifecycle::model::place::Object;
 use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, decode};
 use protocol::engine::EngineClient;

@@ -180,6 +180,6 @@ fn nested_secrets_from_the_wire_are_collapsed() {
     let deep = (0..400).fold(Value::object([("TOKEN", "t".into())]), |value, _| layer(value));
     let bytes = encode_value(&deep, EncodeOptions::KEEP);
     let mut state = decode_value(&bytes, DecodeOptions::KEEP).expect("fewer layers than the codec refuses");
-    lifecycle::state::stored::canonical::collapse_secrets(&mut state);
+    lifecycle::state::collapse_secrets(&mut state);
     assert_eq!(state, Value::secret(Value::object([("TOKEN", "t".into())])));
 }

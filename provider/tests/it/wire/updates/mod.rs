@@ -76,7 +76,7 @@ impl Edit {
 
     /// The model that the handler gets.
     async fn model(&self) -> Json {
-        lifecycle::change::patch::verify::patched(&self.live, &self.patch().await).unwrap()
+        lifecycle::change::patched(&self.live, &self.patch().await).unwrap()
     }
 
     /// The next step after the handler has failed, or an empty string.

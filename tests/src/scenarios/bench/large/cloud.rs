@@ -5,7 +5,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use anyhow::{Context as _, Result, bail, ensure};
-use lifecycle::change::patch::verify::patched;
+use lifecycle::change::patched;
 use serde_json::{Value as Json, json};
 
 use super::Case;

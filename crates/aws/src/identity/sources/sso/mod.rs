@@ -12,8 +12,7 @@ use aws_sdk_ssooidc::operation::create_token::CreateTokenError;
 use aws_smithy_types::DateTime;
 use aws_types::SdkConfig;
 use aws_types::region::Region;
-use lifecycle::diagnostics::commands::aws_for_profile;
-use lifecycle::diagnostics::hints::CHECK_NETWORK;
+use lifecycle::diagnostics::{CHECK_NETWORK, aws_for_profile};
 use tokio::time::Instant;
 
 use super::cache_lock;

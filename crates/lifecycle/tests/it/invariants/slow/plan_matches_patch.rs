@@ -1,7 +1,6 @@
 //! The plan matches the patch for every single edit of random inputs: a removal, change, duplication or move.
 
-use lifecycle::model::marks::Mark;
-use lifecycle::model::place::{Object, Place, Shape};
+use lifecycle::model::{Mark, Object, Place, Shape};
 use metadata::view::Type;
 use serde_json::Value as Json;
 use value::{Map, PropertyPath, Segment, Value};

@@ -1,7 +1,6 @@
 //! Invariants over every real type, using a full sample, one with every leaf changed, and one with reversed lists.
 
-use lifecycle::model::marks::Mark;
-use lifecycle::model::place::Object;
+use lifecycle::model::{Mark, Object};
 use metadata::view::{Operation, Properties, Property, Resource, Type};
 use value::{Map, Value};
 

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle::model::Object;
 use lifecycle::model::convert::to_cfn;
-use lifecycle::model::place::Object;
 use metadata::view::{Operation, Property, Resource, Type};
 use serde_json::{Value as Json, json};
 use value::{Map, Value};

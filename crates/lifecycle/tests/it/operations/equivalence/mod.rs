@@ -1,8 +1,7 @@
 //! Diff, Read and patches all ignore values that the service only normalizes.
 
 use lifecycle::model::convert::from_cfn;
-use lifecycle::model::requests::ChangeKind;
-use lifecycle::requests::DiffResult;
+use lifecycle::{ChangeKind, DiffResult};
 use metadata::model::EqualityHint;
 use metadata::model::Type::{self, Any, Boolean, Integer, Number, String as Text};
 use metadata::view::Resource;

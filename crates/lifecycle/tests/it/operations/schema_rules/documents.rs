@@ -1,9 +1,7 @@
 //! Schema references, invalid schemas, strict validation and caching.
 
-use lifecycle::Absence;
-use lifecycle::inputs::validate::{Schema, Schemas};
-use lifecycle::model::requests::Settings;
-use lifecycle::requests::CheckRequest;
+use lifecycle::inputs::{Schema, Schemas};
+use lifecycle::{Absence, CheckRequest, Settings};
 use serde_json::json;
 
 use super::{thing, warned};

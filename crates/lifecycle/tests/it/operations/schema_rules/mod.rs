@@ -1,8 +1,7 @@
 //! Validation of each JSON Schema keyword.
 
-use lifecycle::inputs::validate::Schema;
-use lifecycle::model::requests::Settings;
-use lifecycle::requests::CheckRequest;
+use lifecycle::inputs::Schema;
+use lifecycle::{CheckRequest, Settings};
 use metadata::model::Type::{self, Any, Boolean, Number, String as Text};
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};

@@ -146,7 +146,7 @@ async fn legacy_states_are_repaired() {
     let mut deep_inputs = props(inputs());
     deep_inputs.insert("env".to_owned(), Value::object([("TOKEN", layers("t".into(), 4))]));
     deep.insert("__inputs".to_owned(), layers(deep_inputs.into(), 4));
-    lifecycle::state::stored::canonical::collapse_secrets_in(&mut deep);
+    lifecycle::state::collapse_secrets_in(&mut deep);
     assert_repaired("layers of secrecy", deep, None).await;
 
     assert_repaired(

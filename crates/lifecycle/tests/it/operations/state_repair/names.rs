@@ -1,8 +1,7 @@
 //! State properties that are not in the schema.
 
-use lifecycle::model::place::Object;
-use lifecycle::state::entry::StateEntry;
-use lifecycle::state::stored::{StoredState, canonical};
+use lifecycle::model::Object;
+use lifecycle::state::{StateEntry, StoredState, canonical_inputs};
 use metadata::model::Type::{self, Any, String as Text};
 use serde_json::{Value as Json, json};
 use value::Value;
@@ -38,7 +37,7 @@ fn name_case_is_corrected_from_the_schema() {
     // Secret values are unchanged, including their nulls.
     check(json!({ "users": { "$secret": [null] } }), json!({ "users": { "$secret": [null] } }));
     check(json!({ "users": [null] }), json!({ "users": [] }));
-    assert!(matches!(canonical::inputs(&props(inputs()), Object::of(database())), std::borrow::Cow::Borrowed(_)));
+    assert!(matches!(canonical_inputs(&props(inputs()), Object::of(database())), std::borrow::Cow::Borrowed(_)));
     assert_eq!(val(json!({ "$secret": 1 })), Value::secret(1));
 }
 
@@ -52,7 +51,7 @@ fn inputs_missing_from_the_schema_are_dropped() {
     });
     let check = |recorded: Json, expected: Json| {
         let (recorded, expected) = (props(recorded), props(expected));
-        assert_eq!(*canonical::inputs(&recorded, Object::of(either)), expected);
+        assert_eq!(*canonical_inputs(&recorded, Object::of(either)), expected);
     };
     check(
         json!({ "gone": 1, "free": { "gone": null }, "env": { "A": null } }),

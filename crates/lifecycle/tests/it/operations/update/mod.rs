@@ -1,6 +1,6 @@
 //! Update against a fake cloud.
 
-use lifecycle::model::requests::Code;
+use lifecycle::Code;
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
