@@ -188,15 +188,18 @@ impl Expr {
         visit(self);
     }
 
-    /// Returns each `${…}` of a string expression that does not start at a local.
-    pub fn accesses(&self) -> Vec<&Access> {
-        let mut accesses = match &self.kind {
+    /// Returns each `${…}` of a string expression.
+    pub fn all_accesses(&self) -> Vec<&Access> {
+        match &self.kind {
             ExprKind::Reference(access) => vec![access],
             ExprKind::Template(parts) => parts.iter().filter_map(Part::as_access).collect(),
             _ => Vec::new(),
-        };
-        accesses.retain(|access| !access.is_local);
-        accesses
+        }
+    }
+
+    /// Returns those that do not start at a local.
+    pub fn accesses(&self) -> Vec<&Access> {
+        self.all_accesses().into_iter().filter(|access| !access.is_local).collect()
     }
 }
 

@@ -22,6 +22,9 @@ const OPTIONAL: &str = "if it is optional, read it with `fn::pulumi:lookup` or `
 /// Any shorter name, such as the zone `a`, is one edit away from its siblings.
 const MIN_MISSPELLED_CHARACTERS: usize = 3;
 
+/// Up to this length, one other letter often makes another word.
+const MAX_SHORT_CHARACTERS: usize = 5;
+
 /// The findings by place. An inner loop runs many times and one item with the field suffices, so an error waits for the
 /// end of the outermost comprehension, and a warning for the end of the run.
 #[derive(Default)]
@@ -35,6 +38,35 @@ struct Absence {
     /// The last collection whose items all lack the field.
     searched: Shared,
     problem: Diagnostic,
+}
+
+/// How a name resembles a similar one.
+enum Likeness {
+    /// They differ in case, or by one letter that is missing, swapped or replaced.
+    Slip,
+    /// The replaced letter is in a short name or at the end, as in `role` and `rule`, or `subnetA` and `subnetB`.
+    OtherWord,
+    /// They differ more, but not in their first letters, as opposites such as `ingress` and `egress` do.
+    SameStart,
+    None,
+}
+
+impl Likeness {
+    fn of(key: &str, similar: &str) -> Self {
+        let without_digits = |name: &str| name.replace(|character: char| character.is_ascii_digit(), "");
+        if key.chars().count() < MIN_MISSPELLED_CHARACTERS || without_digits(key) == without_digits(similar) {
+            return Self::None;
+        }
+        let [key, similar] = [key, similar].map(|name| name.to_lowercase().replace('_', ""));
+        let is_replaced = strsim::hamming(&key, &similar) == Ok(1);
+        let is_short = key.chars().count() <= MAX_SHORT_CHARACTERS;
+        match strsim::osa_distance(&key, &similar) {
+            1 if is_replaced && (is_short || key.chars().last() != similar.chars().last()) => Self::OtherWord,
+            0 | 1 => Self::Slip,
+            _ if key.chars().take(2).eq(similar.chars().take(2)) => Self::SameStart,
+            _ => Self::None,
+        }
+    }
 }
 
 impl MissingKeys {
@@ -105,7 +137,8 @@ impl<'a> Evaluator<'a> {
     ) -> Outcome<()> {
         let unread = fields.keys().map(String::as_str).filter(|field| !self.keys_read().contains(field));
         let Some(similar) = package_schema::closest(key, unread) else { return Ok(()) };
-        let is_suspect = marks.dependencies.is_empty() && self.is_misspelling(key, similar, marks);
+        let is_suspect =
+            marks.dependencies.is_empty() && matches!(Likeness::of(key, similar), Likeness::Slip | Likeness::SameStart);
         if !is_suspect || !self.registry.missing_keys.distinct.borrow_mut().insert((span, similar.to_owned())) {
             return Ok(());
         }
@@ -153,16 +186,16 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// Optional fields have similar siblings too: `ipv6` has `ipv4`, and `maxSize` has `minSize`. A program reads each
-    /// field of its own data, so a sibling that is more than one edit away counts only if nothing reads it.
+    /// Optional fields have similar siblings too, such as `ipv6` and `ipv4`. A program reads each field of its own data, so
+    /// a sibling that may be a word in its own right counts only if nothing reads it.
     fn is_misspelling(&self, key: &str, similar: &str, marks: &Marks) -> bool {
-        let without_digits = |name: &str| name.replace(|character: char| character.is_ascii_digit(), "");
-        if key.chars().count() < MIN_MISSPELLED_CHARACTERS || without_digits(key) == without_digits(similar) {
-            return false;
+        let is_unread = || !self.keys_read().contains(similar);
+        match Likeness::of(key, similar) {
+            Likeness::Slip => true,
+            Likeness::OtherWord => is_unread(),
+            Likeness::SameStart => marks.dependencies.is_empty() && is_unread(),
+            Likeness::None => false,
         }
-        let fold = |name: &str| name.to_lowercase().replace('_', "");
-        strsim::osa_distance(&fold(key), &fold(similar)) <= 1
-            || (marks.dependencies.is_empty() && !self.keys_read().contains(similar))
     }
 
     fn keys_read(&self) -> &HashSet<&'a str> {
@@ -176,7 +209,7 @@ impl<'a> Evaluator<'a> {
                             _ => None,
                         }));
                     }
-                    for step in expr.accesses().into_iter().flat_map(|access| &access.steps) {
+                    for step in expr.all_accesses().into_iter().flat_map(|access| &access.steps) {
                         if let Accessor::Key(key) = &step.accessor {
                             keys.insert(key.as_str());
                         }

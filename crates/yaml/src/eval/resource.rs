@@ -119,7 +119,10 @@ impl Evaluator<'_> {
 
     async fn resource_inputs(&self, resource: &Resource, ty: &ResourceType) -> Outcome<Map> {
         let mut inputs = self.properties(resource.properties.as_ref(), &ty.inputs).await?;
-        inputs.values().try_for_each(|value| self.reject_wrong_value(value))?;
+        // The resources of a local component decide whether they use an input.
+        if resource.target.component.is_none() {
+            inputs.values().try_for_each(|value| self.reject_wrong_value(value))?;
+        }
         let computed = resource.properties.as_ref().filter(|it| matches!(it.kind, ExprKind::Operation(..)));
         if let Some(expr) = computed
             && inputs.len() > 1

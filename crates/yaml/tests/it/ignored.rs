@@ -146,6 +146,15 @@ async fn null_in_a_string() {
                  resources: {box: {fn::pulumi:for: {in: '${urls}', as: [i, url], key: @, resource: {type: store:Box}}}}";
     check(named, &["'${url}'"], "null is inserted into a string", &["'${i}'"]).await;
 
+    let component = "config: {domain: {default: null}}\nvariables: {url: 'https://${domain}'}\n\
+                     components: {Site: {inputs: {url: {type: string}}, resources: {box: {type: store:Box, properties: {label: @}}}}}\n\
+                     resources: {site: {type: components:Site, properties: {url: '${url}'}}}";
+    let host = Host::start(false, &[]).await;
+    for (label, expected) in [("'${url}'", "a resource uses the result"), ("a", "succeeded")] {
+        host.write("Main.yaml", component.replace('@', label));
+        assert_contains(&host.run().await, &[expected]);
+    }
+
     let legacy = Host::start(false, &["PULUMI_YAML_LEGACY_VALUES"]).await;
     legacy.write("Main.yaml", program.replace('@', "'logs.${domain}'"));
     assert_contains(&legacy.run().await, &["label = \"logs.<nil>\"", "succeeded"]);
@@ -191,6 +200,26 @@ async fn field_that_one_item_misspells() {
         "{name: b, enabled: true, zones: [b]}",
     ];
     check(program, &wrong, "an item of the loop lacks the field `enabled`, but has", &valid).await;
+}
+
+#[tokio::test]
+async fn similar_fields_of_different_items() {
+    let host = Host::start(false, &[]).await;
+    for (read, other, also) in [
+        ("ingress", "egress", "name"),
+        ("minSize", "maxSize", "name"),
+        ("role", "rule", "name"),
+        ("subnetA", "subnetB", "name"),
+        ("port", "ports", "ports"),
+    ] {
+        let program = format!(
+            "variables: {{items: [{{name: a, {read}: 1}}, {{name: b, {other}: 1}}]}}\n\
+             resources: {{box: {{fn::pulumi:for: {{in: '${{items}}', as: s, key: '${{s.name}}', \
+             resource: {{type: store:Box, properties: {{data: ['${{s.{read}}}', '${{s.{also}}}']}}}}}}}}}}"
+        );
+        host.write("Main.yaml", program);
+        assert_contains(&host.run().await, &["succeeded"]);
+    }
 }
 
 #[tokio::test]
