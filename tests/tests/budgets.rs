@@ -120,7 +120,7 @@ fn allocations_stay_within_a_tenth_of_their_recorded_numbers() {
     let costs: Vec<_> = ["a", "b", "c", "d"].into_iter().flat_map(|name| meter.lifecycle(name, Some(name))).collect();
     let mut changed = Vec::new();
     for (method, recorded) in
-        [("Check", 34), ("Diff", 226), ("Create", 1211), ("Update", 2074), ("Read", 503), ("Delete", 797)]
+        [("Check", 34), ("Diff", 226), ("Create", 1211), ("Update", 1838), ("Read", 427), ("Delete", 687)]
     {
         let found = costs.iter().filter(|cost| cost.method == method).map(|cost| cost.allocations).min().unwrap();
         if found.abs_diff(recorded) > recorded / 10 {

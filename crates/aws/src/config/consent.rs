@@ -8,7 +8,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle::state::is_reserved;
+use lifecycle::model::is_reserved;
 use sha2::{Digest as _, Sha256};
 use value::{Map, Urn, Value};
 

@@ -4,8 +4,8 @@ use metadata::view::{Properties, Property, Type};
 use value::{Map, Value};
 
 use super::python_keys;
+use crate::model::names::is_reserved;
 use crate::model::union;
-use crate::state::entry::is_reserved;
 
 /// Where inputs come from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

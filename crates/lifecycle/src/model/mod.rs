@@ -32,7 +32,7 @@ pub use coverage::{freeze as freeze_coverage, mark_uncovered};
 pub use dynamic_type::intern as intern_type;
 pub use ignore_changes::IgnoreChanges;
 pub use marks::{Cursor, Mark};
-pub use names::value_at;
+pub use names::{is_reserved, value_at};
 pub use nulls::{remove_all as remove_nulls, remove_unset_cfn as remove_unset_cfn_nulls};
 pub use place::{Object, Place, Shape, lookup, present, revealed};
 pub use resource_type::{ResourceType, is_extension};

@@ -64,6 +64,11 @@ pub fn value_at<'v>(inputs: &'v Map, path: &str) -> Option<&'v Value> {
     Some(value).filter(|value| !value.is_null())
 }
 
+/// Whether a key belongs to the provider rather than to the resource. The engine hides those from users.
+pub fn is_reserved(key: &str) -> bool {
+    key.starts_with("__")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

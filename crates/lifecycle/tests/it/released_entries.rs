@@ -6,7 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use lifecycle::state::{InputMarks, StateEntry, is_reserved};
+use lifecycle::model::is_reserved;
+use lifecycle::state::{InputMarks, StateEntry};
 use serde_json::Value as Json;
 use value::json::{SIGNATURE_KEY, from_json};
 use value::{Map, Value};

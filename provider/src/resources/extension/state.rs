@@ -4,7 +4,8 @@
 //! model under `outputs`.
 
 use lifecycle::Failure;
-use lifecycle::state::{StateEntry, is_reserved};
+use lifecycle::model::is_reserved;
+use lifecycle::state::StateEntry;
 use value::{Map, Value};
 
 use super::{OUTPUTS, PROPERTIES};

@@ -18,6 +18,7 @@ use metadata::view::Resource;
 use value::Map;
 
 use crate::inputs::python_keys;
+use crate::model::names::is_reserved;
 use crate::model::place::revealed;
 use crate::model::requests::{CheckFailure, FailureKind};
 use findings::{Existing, Finding};
@@ -76,7 +77,7 @@ impl Validation {
         let has_findings = !found.failures.is_empty() || !found.doubts.is_empty();
         if has_findings && !olds.is_empty() {
             let mut olds = olds.clone();
-            olds.retain(|name, _| !name.starts_with("__"));
+            olds.retain(|name, _| !is_reserved(name));
             python_keys::translate(resource.properties(), &mut olds);
             let is_tolerated = |Finding { message: CheckFailure { property, kind, .. }, .. }: &Finding| {
                 *kind == FailureKind::Missing

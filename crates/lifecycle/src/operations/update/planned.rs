@@ -17,14 +17,15 @@ use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
 use crate::inputs::validate::Schema;
 use crate::model::convert;
+use crate::model::names::is_reserved;
 use crate::model::requests::Code;
 use crate::operations::advice::hidden::RefreshStep;
 use crate::operations::advice::replacement::Order;
 use crate::operations::sides::Sides;
 use crate::operations::{Lifecycle, advice, order, unconvertible};
 use crate::requests::{Failure, UpdateRequest};
-use crate::state::entry::is_reserved;
-use crate::state::{self, stored::StoredState};
+use crate::state;
+use crate::state::stored::StoredState;
 
 /// One update of one resource.
 pub(super) struct Update<'a> {

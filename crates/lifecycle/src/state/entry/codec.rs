@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use value::{Map, Value};
 
-use super::keys::{self, is_envelope, is_reserved};
+use super::keys::{self, is_envelope};
 use super::{DriftNote, Pending, Placement, Source, StateEntry, flag, into_map, is_set, members, text};
+use crate::model::names::is_reserved;
 use crate::state::last_write::LastWrite;
 use crate::state::origins::Origins;
 use crate::state::secrets::secret_if;

@@ -37,11 +37,6 @@ pub const REPLACED: &str = "__replaced";
 /// The updates of a custom resource that failed or have no response, and the physical resources that they named.
 pub const UNFINISHED: &str = "__unfinished";
 
-/// Whether a key belongs to the provider rather than to the resource. The engine hides those from users.
-pub fn is_reserved(key: &str) -> bool {
-    key.starts_with("__")
-}
-
 /// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
 pub fn is_envelope(key: &str) -> bool {
     matches!(

@@ -31,7 +31,7 @@ use super::shared_lists::Ownership;
 
 pub use codec::without_envelopes;
 pub use input_marks::{ImportMark, InputMarks};
-pub use keys::{REPLACED, UNFINISHED, is_envelope, is_reserved};
+pub use keys::{REPLACED, UNFINISHED, is_envelope};
 pub use pending::Creation;
 pub(super) use pending::Pending;
 pub use placement::{MAX_PREDECESSORS, Placement, Predecessor, RETENTION, Takeover};
