@@ -25,15 +25,9 @@ pub(crate) async fn start(providers: &[PathBuf], runs: usize) -> Result<Vec<Row>
         "memory after GetSchema (MiB)",
         "provider binary (MiB)",
     ];
-    // The resident size depends on how a binary got into the page cache, so start new copies, as after an installation.
-    let (folder, mut copies) = (tempfile::tempdir()?, BTreeMap::new());
-    for (index, binary) in providers.iter().enumerate() {
-        let copy = folder.path().join(index.to_string());
-        std::fs::copy(binary, &copy).with_context(|| format!("copying {}", binary.display()))?;
-        copies.insert(binary.clone(), copy);
-    }
-    let results = in_turn(providers, runs, async |binary| {
-        let mut provider = Provider::start(&copies[binary]).await?;
+    let (_folder, copies) = fresh_copies(providers)?;
+    let results = in_turn(&copies, runs, async |binary| {
+        let mut provider = Provider::start(binary).await?;
         let idle = provider.resident_mib();
         let (milliseconds, megabytes) = provider.schema().await?;
         let size = std::fs::metadata(binary)?.len() as f64 / f64::from(1 << 20);
@@ -49,6 +43,18 @@ pub(crate) async fn start(providers: &[PathBuf], runs: usize) -> Result<Vec<Row>
         packages.iter().map(|round| (round[0][0], go_start)),
     ));
     Ok(all)
+}
+
+/// The resident size depends on how a binary got into the page cache, so memory is measured on new copies, as after an
+/// installation.
+fn fresh_copies(binaries: &[PathBuf]) -> Result<(tempfile::TempDir, Vec<PathBuf>)> {
+    let (folder, mut copies) = (tempfile::tempdir()?, Vec::new());
+    for (index, binary) in binaries.iter().enumerate() {
+        let copy = folder.path().join(index.to_string());
+        std::fs::copy(binary, &copy).with_context(|| format!("copying {}", binary.display()))?;
+        copies.push(copy);
+    }
+    Ok((folder, copies))
 }
 
 /// Copies `count` pinned schemas, evenly spaced by type name, to a new folder.
@@ -87,7 +93,8 @@ pub(crate) async fn calls(null_provider: &Path, providers: &[PathBuf], runs: usi
 
 pub(crate) async fn throughput(null_provider: &Path, providers: &[PathBuf], runs: usize) -> Result<Vec<Row>> {
     progress("1,000 and 10,000 resources over gRPC");
-    let results = in_turn(&[&[null_provider.to_owned()], providers].concat(), runs, async |binary| {
+    let (_folder, copies) = fresh_copies(&[&[null_provider.to_owned()], providers].concat())?;
+    let results = in_turn(&copies, runs, async |binary| {
         measure(binary, 1000).await.map(|usage| [usage.create, usage.lifecycle, usage.peak])
     })
     .await?;
@@ -95,7 +102,7 @@ pub(crate) async fn throughput(null_provider: &Path, providers: &[PathBuf], runs
     Ok([
         rows(&["1,000 creates, gRPC and SDK alone (s)"], &results, 0, 2),
         rows(&metrics, &results, 1, 2),
-        growth(&providers[0]).await?,
+        growth(&copies[1]).await?,
     ]
     .concat())
 }
