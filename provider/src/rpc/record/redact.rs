@@ -2,7 +2,7 @@
 //!
 //! A value keeps its number for the life of the process, so the log can be replayed. Secret strings and numbers, the
 //! leaves of secret JSON strings, and configured credentials are redacted. Keys, booleans and nulls are not secrets,
-//! and the wrappers of reserved keys such as the checkpoint do not count. See also [`lifecycle::diagnostics::redact`].
+//! and the wrappers of reserved keys such as the checkpoint do not count. See also [`lifecycle::diagnostics::Secrets`].
 
 use std::collections::HashMap;
 
