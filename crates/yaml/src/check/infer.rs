@@ -166,7 +166,11 @@ impl<'a> Checker<'a> {
             (Inferred::Written(Expr { kind: ExprKind::Object(object), .. }), Accessor::Key(key)) => {
                 object.fields.get(key).map(|field| self.type_of(&field.value)).ok_or_else(|| {
                     let keys = object.fields.keys().map(String::as_str);
-                    error(step.span, format!("the object has no property `{key}`")).suggest(key, keys)
+                    let absent = error(step.span, format!("the object has no property `{key}`")).suggest(key, keys);
+                    match absent.help.clone().filter(|_| !absent.is_misspelled) {
+                        Some(names) => absent.help(format!("{names}; read an optional one with `fn::pulumi:lookup`")),
+                        None => absent,
+                    }
                 })
             }
             (Inferred::Written(Expr { kind: ExprKind::List(items), .. }), Accessor::Index(index)) => {

@@ -108,7 +108,8 @@ impl Evaluator<'_> {
         let inserted = || error(span, format!("{} is inserted into a string", describe(&value)));
         match value {
             Value::Null => {
-                self.note_wrong_text(inserted().help("its text is `<nil>`; check that the value is set"), marks)?;
+                let help = "its text is `<nil>`; set the value, or test it for null with `fn::pulumi:if`";
+                self.note_wrong_text(inserted().help(help), marks)?;
             }
             Value::Array(_) | Value::Object(_) => {
                 let help = "use `fn::toJSON` or `fn::join` to choose a format";

@@ -137,8 +137,7 @@ impl<'a> Evaluator<'a> {
     ) -> Outcome<()> {
         let unread = fields.keys().map(String::as_str).filter(|field| !self.keys_read().contains(field));
         let Some(similar) = package_schema::closest(key, unread) else { return Ok(()) };
-        let is_suspect =
-            marks.dependencies.is_empty() && matches!(Likeness::of(key, similar), Likeness::Slip | Likeness::SameStart);
+        let is_suspect = marks.dependencies.is_empty() && self.is_misspelling(key, similar, marks);
         if !is_suspect || !self.registry.missing_keys.distinct.borrow_mut().insert((span, similar.to_owned())) {
             return Ok(());
         }

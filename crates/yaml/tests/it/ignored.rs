@@ -200,6 +200,27 @@ async fn field_that_one_item_misspells() {
         "{name: b, enabled: true, zones: [b]}",
     ];
     check(program, &wrong, "an item of the loop lacks the field `enabled`, but has", &valid).await;
+    let wrong = ["{name: b, enabled: true, post: 2}", "{name: b, enabled: true, pord: 2}"];
+    let host = Host::start(false, &[]).await;
+    for item in wrong {
+        host.write("Main.yaml", program.replace('@', item));
+        assert_contains(&host.run().await, &["Error: an item of the loop lacks the field `port`, but has", "failed"]);
+    }
+}
+
+#[tokio::test]
+async fn optional_field_that_no_written_item_has() {
+    let program = "variables: {queues: [{name: a}, {name: b}]}\n\
+                   resources: {box: {fn::pulumi:for: {in: '${queues}', as: q, key: '${q.name}', \
+                   resource: {type: store:Box, properties: {label: @}}}}}";
+    let host = Host::start(false, &[]).await;
+    for (label, expected) in [
+        ("'${q.kmsKey}'", "expected one of `name`; read an optional one with `fn::pulumi:lookup`"),
+        ("{fn::pulumi:lookup: ['${q}', kmsKey, null]}", "succeeded"),
+    ] {
+        host.write("Main.yaml", program.replace('@', label));
+        assert_contains(&host.run().await, &[expected]);
+    }
 }
 
 #[tokio::test]
@@ -208,8 +229,8 @@ async fn similar_fields_of_different_items() {
     for (read, other, also) in [
         ("ingress", "egress", "name"),
         ("minSize", "maxSize", "name"),
-        ("role", "rule", "name"),
-        ("subnetA", "subnetB", "name"),
+        ("role", "rule", "rule"),
+        ("subnetA", "subnetB", "subnetB"),
         ("port", "ports", "ports"),
     ] {
         let program = format!(
