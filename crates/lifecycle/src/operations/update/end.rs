@@ -24,6 +24,14 @@ pub(super) struct End {
     failure: Option<String>,
 }
 
+/// What the read after a successful write does not show.
+pub(super) struct Doubts {
+    /// Whether the read may be stale. That is no explanation for a value that AWS has never returned.
+    pub needs_read: bool,
+    /// They apply if no later read replaces this one.
+    pub warnings: Vec<String>,
+}
+
 impl Start<'_> {
     /// The patch was empty, and `after` is the read that it was computed from.
     pub(super) fn end_without_write(&self, preserved: Option<&Preserved>, after: Map) -> Result<End, Failure> {
@@ -50,20 +58,15 @@ impl Start<'_> {
         }
     }
 
-    /// The write has succeeded. If `after` does not show all of it, this also returns the warnings for the case that no
-    /// later read does.
-    pub(super) fn end_after_write(
-        &self,
-        preserved: Option<&Preserved>,
-        after: Map,
-    ) -> (Result<End, Failure>, Option<Vec<String>>) {
+    /// The write has succeeded, and `after` is a read that followed it.
+    pub(super) fn end_after_write(&self, preserved: Option<&Preserved>, after: Map) -> (Result<End, Failure>, Doubts) {
         let (state, write) = (&*self.state, self.sent(preserved));
         if let Some(message) = self.still_in_use(write, &after) {
             // Without a partial state, the engine also keeps the dependency on the resource that is in use.
             let is_stored = after != self.live || self.needs_partial_state(true);
             return (
                 if is_stored { Ok(self.failed(after, message)) } else { Err(Failure::refused(message)) },
-                Some(Vec::new()),
+                Doubts { needs_read: true, warnings: Vec::new() },
             );
         }
 
@@ -74,14 +77,12 @@ impl Start<'_> {
         let mut survivors = state.survivors(write, &updated);
         survivors.retain(|found| !found.labels.is_empty() && !normalized.contains(&found.property));
 
-        let doubts = (!unapplied.is_empty() || !normalized.is_empty() || !survivors.is_empty()).then(|| {
-            let mut warnings = advice::unapplied::warnings(&unapplied, &self.update.request.urn);
-            warnings.extend(survivors.iter().filter_map(advice::survivors::warning));
-            warnings.extend(advice::unapplied::own_form(&normalized));
-            warnings
-        });
+        let needs_read = !unapplied.is_empty() || !normalized.is_empty() || !survivors.is_empty();
+        let mut warnings = advice::unapplied::warnings(&unapplied, &self.update.request.urn);
+        warnings.extend(survivors.iter().filter_map(advice::survivors::warning));
+        warnings.extend(advice::unapplied::own_form(&normalized));
         let state = self.recorded(updated.with_unapplied(&unapplied.ineffective), preserved);
-        (Ok(End { state, failure: None }), doubts)
+        (Ok(End { state, failure: None }), Doubts { needs_read, warnings })
     }
 
     /// The write of a patch for `base` has failed. `conceal` gets the secrets that its message may quote.

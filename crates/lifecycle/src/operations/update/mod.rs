@@ -208,7 +208,7 @@ impl<'a, T: CloudControl> Updater<'a, T> {
         let mut repeats = 0;
         loop {
             let (end, doubts) = start.end_after_write(preserved, after);
-            if doubts.is_some()
+            if doubts.needs_read
                 && self.cloud.may_read_again(repeats).await
                 && let Ok(model) = self.read().await
                 && let Ok(reread) = self.update.live(&model)
@@ -216,7 +216,7 @@ impl<'a, T: CloudControl> Updater<'a, T> {
                 (after, repeats) = (reread, repeats + 1);
                 continue;
             }
-            self.warn(doubts.unwrap_or_default()).await;
+            self.warn(doubts.warnings).await;
             return end;
         }
     }

@@ -50,10 +50,25 @@ fn stored(start: &Start<'_>, end: Result<End, Failure>) -> Option<(StateEntry, b
 fn ordinary_update_has_no_recovery_and_doubts_a_stale_read() {
     update(CREATED, "size=2 password=*a", &[], |start, _| {
         assert!(!start.recovery.finishes_create && !start.recovery.finishes_update && start.recovery.unsent.is_none());
-        assert!(start.end_after_write(None, map("size=1")).1.is_some_and(|warnings| warnings.len() == 1));
+        let stale = start.end_after_write(None, map("size=1")).1;
+        assert!(stale.needs_read && stale.warnings.len() == 1);
         let (end, doubts) = start.end_after_write(None, map("size=2"));
         let (entry, has_succeeded) = stored(start, end).unwrap();
-        assert!(doubts.is_none() && has_succeeded && entry.is_current(&map("size=2 password=*a")));
+        assert!(!doubts.needs_read && doubts.warnings.is_empty());
+        assert!(has_succeeded && entry.is_current(&map("size=2 password=*a")));
+    });
+}
+
+#[test]
+fn edit_of_a_value_that_aws_never_returns_warns_without_another_read() {
+    update("create size=1 key=k -> size=1", "size=1 key=x", &[], |start, _| {
+        let doubts = start.end_after_write(None, map("size=1")).1;
+        assert!(!doubts.needs_read);
+        assert!(
+            matches!(&doubts.warnings[..], [only] if only.contains("does not confirm key")),
+            "{:?}",
+            doubts.warnings
+        );
     });
 }
 
