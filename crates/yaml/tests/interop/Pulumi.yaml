@@ -8,7 +8,7 @@ config:
 variables:
   nothing: null
   nested: [a, {b: 1.5, c: [true]}]
-  text: ${count} ${nothing} ${nested} $$ $${a} $
+  text: ${count} ${nested} $$ $${a} $
   scalars:
     - [2012-10-17, 2001-12-14T21:59:43Z, 0123, 089, no, on, y, 1.10, 1.2.3, 12:30, ~, True, tRUE]
     - [0x1F, 0o17, 0b11, -0b11, 1_000, _1, 1e3, 1e999, 123e4567, .5, 5., -0, +7, +-1, inf, 18446744073709551616]
