@@ -21,7 +21,8 @@ impl Memory {
         self.note_id(kind, &request.urn, &request.id);
         self.unimported.note(&request);
 
-        let has_answers = stack.filter(|stack| stack.classify(&request) == DiffKind::Program).is_some_and(|stack| {
+        let stack = stack.map(|stack| (stack, stack.classify(&request)));
+        let has_answers = stack.filter(|(_, diff_kind)| *diff_kind == DiffKind::Program).is_some_and(|(stack, _)| {
             let DiffRequest { urn, state, news, ignore_changes, .. } = &mut request;
             stack.apply_answers(kind, urn, state, news, ignore_changes, None).is_changed
         });
@@ -29,7 +30,7 @@ impl Memory {
         news.force_destroy.plan(&placement, &mut result);
         result.record_only |= has_answers;
 
-        if let Some(stack) = stack {
+        if let Some((stack, diff_kind)) = stack {
             let DiffRequest { id, urn, state, .. } = &request;
             stack.records.client.journal.settle_unless_older(urn.as_str(), id, state.created_at);
             if let Kind::Standard(it) = kind
@@ -37,7 +38,7 @@ impl Memory {
             {
                 result.warnings.extend(default_tags_warning(*it, &result.replaces));
             }
-            let entry = stack.entry(kind, urn, id, state, placement, stack.classify(&request).pulumi(urn)).await?;
+            let entry = stack.entry(kind, urn, id, state, placement, diff_kind.pulumi(urn)).await?;
             stack.plan(entry, &request, &mut result).await?;
         }
         Ok((request, result))
