@@ -12,9 +12,9 @@
 //! | `list` | List, a page at a time |
 //! | `claims` | what the provider processes of one run tell each other |
 //! | `resources`, `functions` | the hand-written resources; Invoke |
-//! | `stack` | rules across the resources, providers and runs of a stack: regions, accounts, imports, reverts, deletion and emptying |
 //! | `pulumi_files` | finding and parsing the files of a project and its stacks |
 //! | `classic_settings` | whether the stack's `aws:*` settings select another account or region |
+//! | `stack` | rules across the resources, providers and runs of a stack: regions, accounts, imports, reverts, deletion and emptying |
 //! | `adopted` | the state of a resource that the converter takes over from a CloudFormation stack or a discovery |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
 //! | `published_sdk` | the schema and the imported inputs for programs on a published SDK |

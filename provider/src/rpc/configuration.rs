@@ -143,7 +143,7 @@ impl Provider {
         let run = self.run();
         run.has_newer_sdk.fetch_or(config::old_sdk::version(args) > super::VERSION.parse().ok(), Ordering::Relaxed);
         run.memory.former_regions.add(args, true);
-        run.new_resources.configure(urn.as_ref(), args);
+        run.memory.new_resources.configure(urn.as_ref(), args);
         let _configuring = run.configured.configuring.lock().await;
         match run.configured.get() {
             None => {

@@ -54,14 +54,16 @@ impl Connection<'_> {
         let Self { provider, run, configured } = self;
         Stack {
             host: self,
+            configuration: &configured.configuration,
             settings: &configured.configuration.stack,
             session: &configured.session,
             region: &configured.session.region,
             account: &configured.account,
-            skips_account: configured.configuration.skip_requesting_account_id,
+            variables: provider.variables,
             frontend: configured.frontend,
             is_stateless: provider.is_lumi,
             command: &configured.command,
+            is_forced_replacement: provider.parent.replaces,
             is_plan_check_requested: configured.is_plan_check_requested,
             memory: &run.memory,
             records: &configured.records,

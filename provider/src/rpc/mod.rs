@@ -33,7 +33,6 @@ pub(crate) mod functions;
 mod list;
 mod long_errors;
 pub mod lumi;
-mod new_resources;
 mod notices;
 mod parameterize;
 mod record;

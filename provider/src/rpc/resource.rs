@@ -47,8 +47,7 @@ impl Provider {
         let (urn, connection) = (decode::urn(&request.urn)?, self.connection()?);
         let stored = Stored::take(&mut request.properties, &mut None, &mut None);
         let resolved = self.resolve(&urn, "Resource", stored).await?;
-        connection.stack().begin_create(&urn).map_err(|failure| status::failure(failure, &[]))?;
-        connection.admit_create(&urn).await?;
+        connection.stack().begin_create(&urn).await.map_err(|failure| status::failure(failure, &[]))?;
         let inputs = inputs(resolved.kind, &request.properties, "malformed resource inputs")?;
 
         let implementation = resolved.implementation(&connection.run, Some(&connection));

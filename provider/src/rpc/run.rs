@@ -9,7 +9,6 @@ use aws::journal::{location, warned};
 use tokio::net::TcpStream;
 use tokio_util::sync::CancellationToken;
 
-use super::new_resources::NewResources;
 use super::{Provider, configured};
 use crate::claims::Fact;
 use crate::functions::SecretResults;
@@ -37,7 +36,6 @@ pub(super) struct Run {
     pub(super) once: Arc<Once>,
     pub(super) memory: Memory,
     pub(super) list_sessions: Sessions,
-    pub(super) new_resources: NewResources,
     pub(super) secret_results: SecretResults,
     /// Set by Attach: this process then stands for every plugin instance that the engine needs.
     pub(super) is_attached: AtomicBool,

@@ -120,14 +120,14 @@ impl ResourceProvider for Provider {
     async fn check(&self, request: Request<pb::CheckRequest>) -> Result<Response<pb::CheckResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.run().new_resources.note_call(&urn, request.olds.as_ref().is_none_or(bytes::Bytes::is_empty));
+        self.run().memory.new_resources.note_call(&urn, request.olds.as_ref().is_none_or(bytes::Bytes::is_empty));
         self.handle("Check", &urn, request, |request| self.check_resource(request)).await
     }
 
     async fn diff(&self, request: Request<pb::DiffRequest>) -> Result<Response<pb::DiffResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.run().new_resources.note_call(&urn, false);
+        self.run().memory.new_resources.note_call(&urn, false);
         self.handle("Diff", &urn, request, |request| self.diff_resource(request)).await
     }
 
@@ -144,7 +144,7 @@ impl ResourceProvider for Provider {
         let urn = request.urn.clone();
         let fields = vec![request.inputs.clone(), request.properties.clone()];
         let handler = |request| self.showing_retries(&urn, fields, Box::pin(self.read_resource(request)));
-        self.run().new_resources.note_call(&urn, false);
+        self.run().memory.new_resources.note_call(&urn, false);
         self.handle("Read", &urn, request, handler).await
     }
 
@@ -161,7 +161,7 @@ impl ResourceProvider for Provider {
         let urn = request.urn.clone();
         let fields = vec![request.old_inputs.clone(), request.properties.clone()];
         let handler = |request| self.showing_retries(&urn, fields, Box::pin(self.delete_resource(request)));
-        self.run().new_resources.note_call(&urn, false);
+        self.run().memory.new_resources.note_call(&urn, false);
         self.handle("Delete", &urn, request, handler).await
     }
 

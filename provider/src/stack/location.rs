@@ -35,7 +35,7 @@ impl<'a> Stack<'a> {
     pub(crate) async fn identify(self) {
         let look_up = async || {
             let is_wanted = self.records.claims.is_engine()
-                && !self.skips_account
+                && !self.configuration.skip_requesting_account_id
                 && !self.host.clients(self.region).services.bypasses_custom_endpoint("sts");
             if !is_wanted {
                 return None;

@@ -5,6 +5,7 @@
 //! | `calls` | the order in which each call applies the rules below. Start reading there |
 //! | `recorded`, `records`, `steps`, `inflight` | what the state, the run and one resource's step remember; the running operations |
 //! | `location` | a resource is managed in the region and the account where it exists |
+//! | `new_resources` | a new resource is not created in another account or region than the classic provider's |
 //! | `copies` | a copy of a stack in another region neither updates nor deletes the source's resources |
 //! | `tables` | whether a loss needs consent, whether a Delete runs, and whether a Create takes a replaced resource back |
 //! | `deletion` | the facts and the errors of the Delete table |
@@ -32,6 +33,7 @@ mod imports;
 mod inflight;
 mod inline_items;
 mod location;
+mod new_resources;
 mod original;
 pub(crate) mod plan_check;
 mod questions;
@@ -48,7 +50,7 @@ mod unlisted_items;
 use std::sync::{Arc, LazyLock};
 
 use aws::Clients;
-use aws::config::{FormerRegions, Frontend, StackSettings};
+use aws::config::{Configuration, FormerRegions, Frontend, StackSettings};
 use aws::identity::Session;
 use futures_util::future::BoxFuture;
 use lifecycle::Failure;
@@ -66,6 +68,7 @@ use crate::resources::custom::guard::Unimported;
 use crate::resources::{Kind, Target, custom, object};
 use composite_ids::KnownIds;
 use deletion::DeleteAction;
+use new_resources::NewResources;
 use questions::Questions;
 use steps::Step;
 
@@ -89,6 +92,7 @@ pub(crate) trait Host: Sync {
 pub(crate) struct Memory {
     pub(crate) former_regions: FormerRegions,
     pub(crate) known_ids: KnownIds,
+    pub(crate) new_resources: NewResources,
     pub(crate) unimported: Unimported,
     pub(crate) questions: Questions,
 }
@@ -97,19 +101,21 @@ pub(crate) struct Memory {
 #[derive(Clone, Copy)]
 pub(crate) struct Stack<'a> {
     pub(crate) host: &'a dyn Host,
+    pub(crate) configuration: &'a Configuration,
     pub(crate) settings: &'a StackSettings,
     pub(crate) session: &'a Session,
     /// The provider's region.
     pub(crate) region: &'a str,
     /// The account, once it has been looked up. The value is `None` if that has failed, or a setting forbids it.
     pub(crate) account: &'a OnceCell<Option<String>>,
-    /// The setting `skipRequestingAccountId`.
-    pub(crate) skips_account: bool,
+    pub(crate) variables: fn(&str) -> Option<String>,
     pub(crate) frontend: Frontend,
     /// Whether the service is `lumirpc`, whose calls carry no state.
     pub(crate) is_stateless: bool,
     /// The command of the CLI that started the plugin.
     pub(crate) command: &'a LazyLock<Command>,
+    /// Whether that command names the resource with `--replace`.
+    pub(crate) is_forced_replacement: fn(&Urn) -> bool,
     /// Whether [`plan_check::VARIABLE`] is set.
     pub(crate) is_plan_check_requested: bool,
     pub(crate) memory: &'a Memory,

@@ -10,16 +10,16 @@ use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use aws::config::Frontend;
 use aws::config::inherit::default_provider_package;
+use lifecycle::Failure;
 use lifecycle::diagnostics::Pulumi;
 use tokio::sync::OnceCell;
-use tonic::Status;
 use value::{Map, Urn};
 
-use super::configured::Connection;
+use super::Stack;
 use crate::classic_settings::{InEffect, files};
 
 #[derive(Default)]
-pub(super) struct NewResources {
+pub(crate) struct NewResources {
     /// The arguments of a default provider. An explicit one has none here.
     arguments: OnceLock<Map>,
     /// By the hash of each URN: whether its only call was a Check without old inputs.
@@ -28,14 +28,14 @@ pub(super) struct NewResources {
 }
 
 impl NewResources {
-    pub(super) fn configure(&self, provider: Option<&Urn>, args: &Map) {
+    pub(crate) fn configure(&self, provider: Option<&Urn>, args: &Map) {
         if provider.and_then(default_provider_package).is_some() {
             self.arguments.get_or_init(|| args.clone());
         }
     }
 
     /// Records a call that may precede a Create. A replacement must not stop, because it may have deleted already.
-    pub(super) fn note_call(&self, urn: &str, is_check_without_olds: bool) {
+    pub(crate) fn note_call(&self, urn: &str, is_check_without_olds: bool) {
         let mut calls = self.calls();
         let hash = calls.hasher().hash_one(urn);
         calls.entry(hash).and_modify(|is_new| *is_new = false).or_insert(is_check_without_olds);
@@ -51,39 +51,31 @@ impl NewResources {
     }
 }
 
-impl Connection<'_> {
+impl Stack<'_> {
     /// Reads the files only for the first new resource of a run.
-    pub(super) async fn admit_create(&self, urn: &Urn) -> Result<(), Status> {
-        let Self { provider, run, configured } = self;
-        let new = &run.new_resources;
+    pub(super) async fn admit_create(self, urn: &Urn) -> Result<(), Failure> {
+        let new = &self.memory.new_resources;
         // The other frontends have no file that the user could correct.
-        let has_files = matches!(configured.frontend, Frontend::Cli | Frontend::AutomationApi);
+        let has_files = matches!(self.frontend, Frontend::Cli | Frontend::AutomationApi);
         let Some(arguments) = new.arguments.get().filter(|_| has_files && new.is_new(urn)) else { return Ok(()) };
-
         let compare = || Box::pin(self.compare_with_classic(urn, arguments));
-        match run.operations.run_until_cancelled(new.error.get_or_init(compare)).await {
-            Some(None) => Ok(()),
-            Some(Some(_)) if (provider.parent.replaces)(urn) => Ok(()),
-            Some(Some(error)) => Err(Status::failed_precondition(error)),
-            None => Err(Status::cancelled("the call was canceled")),
+        match self.cancellation.run_until_cancelled(new.error.get_or_init(compare)).await {
+            Some(Some(error)) if !(self.is_forced_replacement)(urn) => Err(Failure::refused(error.clone())),
+            Some(_) => Ok(()),
+            None => Err(Failure::canceled()),
         }
     }
 
-    async fn compare_with_classic(&self, urn: &Urn, arguments: &Map) -> Option<String> {
-        let Self { provider, configured, .. } = self;
+    async fn compare_with_classic(self, urn: &Urn, arguments: &Map) -> Option<String> {
+        let Self { configuration, session, variables, .. } = self;
         // The engine starts a plugin in the folder of `main`. If that is outside the project, the shell's may be inside.
-        let folders = [std::env::current_dir().ok(), (provider.variables)("PWD").map(PathBuf::from)];
+        let folders = [std::env::current_dir().ok(), variables("PWD").map(PathBuf::from)];
         let mut settings = files::read(&Vec::from_iter(folders.into_iter().flatten()), urn);
         settings.set_own(arguments);
         if settings.needs_account() {
-            self.stack().identify().await;
+            self.identify().await;
         }
-        let in_effect = InEffect {
-            configuration: &configured.configuration,
-            session: &configured.session,
-            account: self.stack().account(),
-            variables: provider.variables,
-        };
+        let in_effect = InEffect { configuration, session, account: self.account(), variables };
         Some(settings.compare(in_effect).await?.message(Pulumi::for_step(urn)))
     }
 }

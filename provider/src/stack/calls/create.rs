@@ -10,10 +10,11 @@ use crate::stack::steps::Step;
 use crate::stack::{Inputs, Outcome, Stack};
 
 impl Stack<'_> {
-    /// Records the start of a Create, before anything can fail.
-    pub(crate) fn begin_create(self, urn: &Urn) -> Result<(), Failure> {
+    /// Records the start of a Create, before anything can fail, and applies the stops that need no inputs.
+    pub(crate) async fn begin_create(self, urn: &Urn) -> Result<(), Failure> {
         self.step(urn, Step::started);
-        self.memory.unimported.check_create(urn)
+        self.memory.unimported.check_create(urn)?;
+        self.admit_create(urn).await
     }
 
     pub(crate) async fn create(self, call: Call<'_>, inputs: Inputs) -> Outcome<CreateResult> {
