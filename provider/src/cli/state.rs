@@ -8,6 +8,7 @@ use aws::config::inherit::default_provider_package;
 use aws::config::lock::{self, Setting};
 use lifecycle::inputs::{self, find_undeclared};
 use lifecycle::model::Container;
+use lifecycle::state::StoredSchema;
 use metadata::view;
 use semver::Version;
 use serde::Deserialize;
@@ -19,8 +20,8 @@ use super::plugin_cache::{is_this_provider, tolerant_version};
 use super::plugin_lookup::{Lookup, Origin, Plugin};
 use super::plugin_report::switch_advice;
 use super::project::PACKAGE;
+use crate::published_sdk;
 use crate::resources::{custom, extension, object};
-use crate::{published_sdk, registry};
 
 #[derive(Deserialize)]
 struct Export {
@@ -49,7 +50,7 @@ struct Resource {
 /// The part of a state that this plugin serves.
 pub(super) struct State {
     providers: Vec<Provider>,
-    /// The tokens and inputs of the `aws-native` resources. A parameterized package's tokens start with its own name.
+    /// The tokens and inputs of the `aws-native` resources that store no schema. A parameterized package's tokens start with its own name.
     resources: Vec<(String, Map)>,
     /// `None` if a record has an unexpected format, which must not fail the other checks.
     pub(super) records: Option<Records>,
@@ -94,13 +95,15 @@ impl State {
         let providers = resources.iter().filter_map(|it| Provider::of(it, used.contains(it.urn.as_str()))).collect();
         let own = resources.iter().filter(|it| it.custom && it.r#type.split(':').next() == Some(PACKAGE));
         let inputs = |it: &Resource| findings::sealed(value::json::from_json(&it.inputs)).unwrap_or_default();
-        Some(Self { providers, resources: own.map(|it| (it.r#type.clone(), inputs(it))).collect(), records })
+        let mut resources = Vec::from_iter(own.map(|it| (it.r#type.clone(), inputs(it))));
+        resources.retain_mut(|(_, inputs)| StoredSchema::take(inputs, |inputs, key| inputs.remove(key)).is_none());
+        Some(Self { providers, resources, records })
     }
 
     /// The resources whose type, or one of whose inputs, this provider lacks, and whose records store no schema.
     pub(super) fn newer(&self, resource_by_token: fn(&str) -> Option<view::Resource>) -> Newer<'_> {
         let mut newer = Newer::default();
-        for (token, inputs) in self.resources.iter().filter(|(_, inputs)| !inputs.contains_key(registry::KEY)) {
+        for (token, inputs) in &self.resources {
             match resource_by_token(token) {
                 Some(resource) => {
                     let lacking = find_undeclared(resource.properties(), inputs, inputs::Origin::State);

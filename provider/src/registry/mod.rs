@@ -13,14 +13,13 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use aws::services::Services;
+use lifecycle::state::StoredSchema;
 use metadata::view::Resource;
 use tokio::sync::OnceCell;
-use value::Value;
 
 pub(crate) use graft::graft;
 pub(crate) use runtime_type::RuntimeType;
 use spelling::Guess;
-pub(crate) use stored::KEY;
 
 /// How long a call may take that a run can do without. A misspelled input must not wait for an unreachable endpoint.
 const OPTIONAL_CALL_TIMEOUT: Duration = Duration::from_secs(10);
@@ -107,8 +106,8 @@ impl Registry {
         answer.get_or_init(ask).await.clone()
     }
 
-    /// Returns the type for a value of [`KEY`], or why that is damaged.
-    pub(crate) fn open(&self, stored: &Value) -> Result<Arc<RuntimeType>, String> {
+    /// Returns the type for a stored schema, or why that is damaged.
+    pub(crate) fn open(&self, StoredSchema(stored): &StoredSchema) -> Result<Arc<RuntimeType>, String> {
         let text = stored.unsecret().as_str().ok_or("it is not a string")?;
         let mut types = self.types();
         if let Some(known) = types.opened.get(text) {

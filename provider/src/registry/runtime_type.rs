@@ -5,9 +5,9 @@ use std::sync::{Arc, OnceLock};
 use cfn::ResourceSchema;
 use lifecycle::inputs::Schema;
 use lifecycle::model::{intern_type, mark_uncovered};
+use lifecycle::state::StoredSchema;
 use lowering::SkipReason;
 use metadata::view::Resource;
-use value::Value;
 
 use super::{LookupError, graft, stored};
 use crate::catalog::SEMANTICS;
@@ -51,9 +51,8 @@ impl RuntimeType {
         built_in.map_or(self.resource, |built_in| *self.extended.get_or_init(|| graft(built_in, self.resource)))
     }
 
-    /// The value of [`stored::KEY`].
-    pub(crate) fn stored(&self) -> Value {
-        self.stored.as_str().into()
+    pub(crate) fn stored(&self) -> StoredSchema {
+        StoredSchema(self.stored.as_str().into())
     }
 
     /// Returns the schema for Check, which is parsed on first use.

@@ -4,9 +4,6 @@ use std::io::{self, Read as _};
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 
-/// The key in a resource's inputs. The engine hides keys that start with two underscores.
-pub(crate) const KEY: &str = "__schema";
-
 const PREFIX: &str = "cfn-schema/1:";
 /// Several times the size of AWS's largest schema without its descriptions.
 const MAX_JSON_BYTES: usize = 2 << 20;

@@ -8,32 +8,33 @@ use bytes::Bytes;
 use lifecycle::SchemaSource;
 use lifecycle::diagnostics::{registry_advice, unsupported_type};
 use lifecycle::inputs::{Origin, Schema, find_undeclared};
+use lifecycle::state::StoredSchema;
 use lowering::package::tokens::PACKAGE;
 use metadata::view::Resource;
 use protocol::codec::{add_member, take_member};
 use protocol::status::{Detail, detail, resource_init_failed};
 use tonic::Status;
-use value::{Map, Urn, Value};
+use value::{Map, Urn};
 
 use super::configured::{Configured, Connection};
 use super::run::Run;
 use super::{Field, Provider, VERSION};
-use crate::registry::{self, KEY, LookupError, RuntimeType};
+use crate::registry::{self, LookupError, RuntimeType};
 use crate::resources::extension::Sources;
 use crate::resources::{Implementation, Kind};
 
 /// The schemas that a request carries.
 #[derive(Default)]
 pub(super) struct Stored {
-    news: Option<Value>,
+    news: Option<StoredSchema>,
     /// Only a failed write leaves one here, because the engine then keeps the old inputs.
-    outputs: Option<Value>,
-    old_inputs: Option<Value>,
+    outputs: Option<StoredSchema>,
+    old_inputs: Option<StoredSchema>,
 }
 
 impl Stored {
     pub(super) fn take(news: &mut Field, outputs: &mut Field, old_inputs: &mut Field) -> Self {
-        let take = |field: &mut Field| take_member(field.as_mut()?, KEY);
+        let take = |field: &mut Field| StoredSchema::take(field.as_mut()?, take_member);
         Self { news: take(news), outputs: take(outputs), old_inputs: take(old_inputs) }
     }
 }
@@ -48,7 +49,7 @@ pub(super) struct Resolved<'a> {
     /// Whether the registry has nothing to add: it has supplied `schema` in this call, or the type is not AWS's.
     is_final: bool,
     /// The schema that the engine's inputs will lack if the call fails.
-    unrecorded: Option<Value>,
+    unrecorded: Option<StoredSchema>,
     /// Why a stored schema could not be read.
     damage: Option<String>,
 }
@@ -67,7 +68,7 @@ impl Provider {
                         .map_or(it.resource.token() != token, |own| own.cfn_type() != it.resource.cfn_type()) => {}
                 Ok(it) if schemas.iter().any(|other| Arc::ptr_eq(other, &it)) => {}
                 Ok(it) => schemas.push(it),
-                Err(cause) => damage = Some(format!("the `{KEY}` in its state is damaged ({cause})")),
+                Err(cause) => damage = Some(StoredSchema::damage(&cause)),
             }
         }
 
@@ -212,7 +213,7 @@ impl Resolved<'_> {
 
     /// Adds the schema to encoded inputs.
     pub(super) fn attach(&self, inputs: Bytes) -> Bytes {
-        self.schema.iter().fold(inputs, |inputs, schema| add_member(&inputs, KEY, schema.stored()))
+        self.schema.iter().fold(inputs, |inputs, schema| schema.stored().put(&inputs, add_member))
     }
 
     /// Adds the schema to the state that a partial failure carries.
@@ -223,7 +224,7 @@ impl Resolved<'_> {
         // If the inputs are empty, the engine keeps its old ones.
         partial.inputs = partial.inputs.map(|inputs| if inputs.is_empty() { inputs } else { self.attach(inputs) });
         if let Some(schema) = &self.unrecorded {
-            partial.properties = partial.properties.map(|outputs| add_member(&outputs, KEY, schema.clone()));
+            partial.properties = partial.properties.map(|outputs| schema.clone().put(&outputs, add_member));
         }
         resource_init_failed(error.message().to_owned(), &partial)
     }

@@ -47,7 +47,7 @@ pub use entry::logged::{
 };
 pub use entry::{
     Creation, ImportMark, InputMarks, MAX_PREDECESSORS, Placement, Predecessor, REPLACED, RETENTION, StateEntry,
-    Summary, Takeover, UNFINISHED, is_envelope, without_envelopes,
+    StoredSchema, Summary, Takeover, UNFINISHED, is_envelope, without_envelopes,
 };
 pub use first_program::{AssumedPaths, omit_secrets, restore_secrets};
 pub use import::project as project_import;

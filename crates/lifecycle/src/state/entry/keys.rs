@@ -28,6 +28,8 @@ pub(super) const FORCE_DESTROY: &str = "__forceDestroy";
 pub(super) const MARKED: &str = "__marked";
 pub(super) const ASSUMED: &str = "__assumed";
 
+/// A key of the engine's inputs, and after a failed write also of the outputs.
+pub(super) const SCHEMA: &str = "__schema";
 /// Starts a key of the engine's inputs.
 pub(super) const LISTED: &str = "__listed";
 

@@ -8,6 +8,7 @@
 //! | [`StateEntry`] | the outputs | the last read, and what is known to be applied |
 //! | [`Placement`] | the outputs | the resource's place in its stack, which no rule for a single resource sees |
 //! | [`InputMarks`] | the inputs | what shows whether a program has run since |
+//! | [`StoredSchema`] | the inputs | AWS's schema, if the provider lacks the type or an input |
 //!
 //! To remember a new fact, add a field to one of them, a key to `keys`, and a line to its decoder and its encoder.
 
@@ -17,6 +18,7 @@ mod keys;
 pub(crate) mod logged;
 mod pending;
 mod placement;
+mod schema;
 mod summary;
 
 use std::collections::BTreeSet;
@@ -35,6 +37,7 @@ pub use keys::{REPLACED, UNFINISHED, is_envelope};
 pub use pending::Creation;
 pub(super) use pending::Pending;
 pub use placement::{MAX_PREDECESSORS, Placement, Predecessor, RETENTION, Takeover};
+pub use schema::StoredSchema;
 pub use summary::Summary;
 
 /// The state of a resource between runs. The rules bind it to a resource type, as a [`super::stored::StoredState`].
