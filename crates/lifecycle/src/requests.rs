@@ -66,8 +66,8 @@ impl From<CheckFailure> for Failure {
 pub struct CheckRequest {
     /// The resource.
     pub urn: Urn,
-    /// Previous checked inputs; empty on creation and replacement.
-    pub olds: Map,
+    /// Previous checked inputs; `None` on creation and replacement.
+    pub olds: Option<Map>,
     /// Proposed inputs, including secrets and unknowns.
     pub news: Map,
     /// The engine's seed for generated names. If empty, a random seed is used.

@@ -7,6 +7,7 @@ mod graft;
 mod runtime_type;
 mod spelling;
 mod stored;
+mod unanswered;
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -20,6 +21,7 @@ use tokio::sync::OnceCell;
 pub(crate) use graft::graft;
 pub(crate) use runtime_type::RuntimeType;
 use spelling::Guess;
+pub(crate) use unanswered::Unanswered;
 
 /// How long a call may take that a run can do without. A misspelled input must not wait for an unreachable endpoint.
 const OPTIONAL_CALL_TIMEOUT: Duration = Duration::from_secs(10);

@@ -1,20 +1,23 @@
 //! Passes each operation to the implementation of the resource's kind.
 
+use std::borrow::Cow;
+
 use aws::Clients;
 use aws::journal::Journal;
 use aws::journal::uploads::Uploads;
+use lifecycle::inputs::{Layout, RuleSet, Subject};
 use lifecycle::model::ResourceType;
 use lifecycle::state::StateEntry;
 use lifecycle::{
-    CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure, Lifecycle, ReadRequest, ReadResult,
-    Records, SchemaSource, UpdateRequest,
+    Absence, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure,
+    Lifecycle, ReadRequest, ReadResult, Records, SchemaSource, Settings, UpdateRequest,
 };
 use tokio_util::sync::CancellationToken;
 use value::Map;
 
 use super::Kind;
 use super::custom::{self, CustomResource};
-use super::extension::Sources;
+use super::extension::{self, Sources};
 use super::object::{self, BucketObject};
 use crate::claims::Claims;
 
@@ -26,6 +29,7 @@ pub(crate) struct Implementation<'a> {
     /// `None` until the provider is configured.
     pub(crate) records: Option<&'a dyn Records>,
     pub(crate) sources: Sources<'a>,
+    pub(crate) rules: &'a RuleSet,
 }
 
 /// Where an operation runs.
@@ -43,6 +47,48 @@ pub(crate) struct Target<'a> {
 impl<'a> Implementation<'a> {
     pub(crate) fn lifecycle(self, resource_type: ResourceType) -> Lifecycle<'a> {
         Lifecycle::new(resource_type, self.schemas, self.records)
+    }
+
+    /// `is_import` says that the inputs are those that a Read has returned.
+    pub(crate) async fn check(
+        self,
+        request: &mut CheckRequest,
+        settings: &Settings,
+        absent: Option<Absence<'_>>,
+        is_import: bool,
+    ) -> Result<CheckResult, Failure> {
+        match self.kind {
+            Kind::Standard(resource_type) => self.lifecycle(resource_type).check(request, settings, absent),
+            Kind::Extension(extension) => {
+                Box::pin(extension.check(request, settings, self.records, (!is_import).then_some(self.sources))).await
+            }
+            // The converter's import lacks the bucket, which the first program supplies.
+            Kind::Custom if is_import => Ok(std::mem::take(&mut request.news).into()),
+            Kind::Custom => Ok(custom::check(request)),
+            Kind::Object => {
+                let check = self.sources.cancellation.run_until_cancelled(Box::pin(object::check(request)));
+                check.await.ok_or_else(Failure::canceled)?
+            }
+        }
+    }
+
+    /// Applies cfn-lint's rules to the completed inputs, which have the generated name.
+    pub(crate) fn check_rules(
+        self,
+        olds: Option<&Map>,
+        strict: bool,
+        is_ignored: &dyn Fn(&str) -> bool,
+        checked: &mut CheckResult,
+    ) {
+        let (cfn_type, layout) = match self.kind {
+            Kind::Standard(it) => (Cow::Borrowed(it.resource.cfn_type()), Layout::Sdk(it.properties())),
+            kind if let Some(name) = kind.declared_type(&checked.inputs) => {
+                (Cow::Owned(name.to_owned()), Layout::Nested(extension::PROPERTIES))
+            }
+            _ => return,
+        };
+        self.rules
+            .check(Subject { cfn_type: &cfn_type, layout, olds, strict, is_ignored, now: aws::clock::now() }, checked);
     }
 
     pub(crate) async fn diff(self, request: &DiffRequest) -> Result<DiffResult, Failure> {

@@ -52,7 +52,7 @@ impl Provider {
     }
 
     fn settings(&self) -> &'static Settings {
-        self.run().configured.get().map_or(Settings::DEFAULT, |configured| configured.settings)
+        self.run().configured.get().map_or(Settings::unset(), |configured| configured.settings)
     }
 
     /// Finds a type of the built-in package or of a parameterized one by its token.

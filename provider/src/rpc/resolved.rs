@@ -203,7 +203,13 @@ impl Resolved<'_> {
             services: configured.map(|configured| &configured.home.services),
             cancellation: &run.operations,
         };
-        Implementation { kind: self.kind, schemas: self, records: configured.map(|it| &*it.records as _), sources }
+        Implementation {
+            kind: self.kind,
+            schemas: self,
+            records: configured.map(|it| &*it.records as _),
+            sources,
+            rules: &self.provider.rules,
+        }
     }
 
     /// Returns the type's CloudFormation schema as JSON.

@@ -72,7 +72,7 @@ use new_resources::NewResources;
 use questions::Questions;
 use steps::Step;
 
-pub(crate) use calls::{Call, Change, Read};
+pub(crate) use calls::{Call, Change, Check, Read};
 pub(crate) use force_destroy::ForceDestroy;
 pub use inflight::InFlight;
 pub(crate) use recorded::{Inputs, Outcome, Recorded};

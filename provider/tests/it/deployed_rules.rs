@@ -13,12 +13,12 @@ use tonic::Request;
 
 use crate::support::calls::{check, check_against, embedded_schema};
 use crate::support::server::{Reply, Server};
-use crate::support::values::{props, state, urn};
+use crate::support::values::{deployed, props, state, urn};
 use crate::wire::service::configure;
 
 fn request(olds: &Json, news: &Json) -> CheckRequest {
     let (olds, news) = (props(olds.clone()), props(news.clone()));
-    CheckRequest { urn: urn("thing"), olds, news, random_seed: vec![1; 32], naming: None }
+    CheckRequest { urn: urn("thing"), olds: deployed(olds), news, random_seed: vec![1; 32], naming: None }
 }
 
 /// Returns the paths of the failures under `strictValidation`, and asserts that there is no warning.

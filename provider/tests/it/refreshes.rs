@@ -66,8 +66,7 @@ impl Version {
 
     fn check(&self, inputs: &Json, settings: &Settings) -> CheckResult {
         let news = props(inputs.clone());
-        let mut request =
-            CheckRequest { urn: urn("cage"), olds: value::Map::new(), news, random_seed: vec![0; 32], naming: None };
+        let mut request = CheckRequest { urn: urn("cage"), olds: None, news, random_seed: vec![0; 32], naming: None };
         let schema = Schema::parse(&self.document).map(std::sync::Arc::new);
         Lifecycle::new(self.resource, &schema, None).check(&mut request, settings, None).unwrap()
     }
@@ -213,8 +212,7 @@ fn marks_and_limits_follow_aws_where_cfn_lint_differs() {
     }
 
     let news = props(json!({"name": "app", "engineType": "microfocus", "definition": {"content": "a".repeat(7000)}}));
-    let mut request =
-        CheckRequest { urn: urn("a"), olds: value::Map::new(), news, random_seed: vec![0; 32], naming: None };
+    let mut request = CheckRequest { urn: urn("a"), olds: None, news, random_seed: vec![0; 32], naming: None };
     let schema = crate::support::calls::embedded_schema("AWS::M2::Application").and_then(|text| Schema::parse(&text));
     let schema = schema.map(std::sync::Arc::new);
     let checked = Lifecycle::new(resource("m2:Application"), &schema, None)

@@ -13,7 +13,7 @@ fn diagnostics(token: &str, news: Map) -> Vec<String> {
     let schema = Schema::parse(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();
     let mut request = CheckRequest {
         urn: Urn::new("dev", "test", None, token, "thing").unwrap(),
-        olds: Map::new(),
+        olds: None,
         news,
         random_seed: vec![1; 32],
         naming: None,
@@ -102,7 +102,7 @@ fn agrees_with_json_schema_vectors() {
         ]);
         let mut request = CheckRequest {
             urn: Urn::new("dev", "test", None, resource.token(), "thing").unwrap(),
-            olds: Map::new(),
+            olds: None,
             news,
             random_seed: vec![1; 32],
             naming: None,

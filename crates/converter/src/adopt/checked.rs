@@ -28,7 +28,8 @@ pub(crate) fn check(resource: Resource, program: &Map, live: &Map, settings: &Se
     let name = resource.auto_name().map(|name| name.property).filter(|name| !program.contains_key(*name));
     olds.extend(name.and_then(|name| live.get_key_value(name)).map(|(name, value)| (name.clone(), value.clone())));
     Urn::new("stack", "project", None, resource.token(), "resource").ok().and_then(|urn| {
-        let mut request = CheckRequest { urn, olds, news: program.clone(), random_seed: vec![0], naming: None };
+        let mut request =
+            CheckRequest { urn, olds: Some(olds), news: program.clone(), random_seed: vec![0], naming: None };
         Lifecycle::new(resource, &*SCHEMAS, None).check(&mut request, settings, None).ok()
     })
 }

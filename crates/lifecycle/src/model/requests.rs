@@ -1,5 +1,7 @@
 //! The settings of the lifecycle, and the parts of its responses that the rules produce.
 
+use std::sync::LazyLock;
+
 use value::Map;
 
 use super::tags::{DefaultTags, TagRules};
@@ -54,14 +56,10 @@ pub struct Settings {
 
 impl Settings {
     /// Those of a provider that sets nothing.
-    pub const DEFAULT: &'static Self = &Self {
-        auto_naming: None,
-        default_tags: DefaultTags::new(),
-        ignore_tags: TagRules::new(Vec::new(), Vec::new()),
-        exclusive_lists: Vec::new(),
-        strict: false,
-        verify_deletes: false,
-    };
+    pub fn unset() -> &'static Self {
+        static UNSET: LazyLock<Settings> = LazyLock::new(Settings::default);
+        &UNSET
+    }
 }
 
 /// The provider's own naming options.
@@ -104,6 +102,12 @@ pub struct CheckResult {
     pub warnings: Vec<String>,
     /// Those of the warnings that `strictValidation` would make failures.
     pub findings: Vec<CheckFailure>,
+}
+
+impl From<Map> for CheckResult {
+    fn from(inputs: Map) -> Self {
+        Self { inputs, ..Self::default() }
+    }
 }
 
 /// An invalid input.

@@ -25,7 +25,7 @@ impl ResourceType {
 /// Uses the default settings.
 impl From<Resource> for ResourceType {
     fn from(resource: Resource) -> Self {
-        Self { resource, settings: Settings::DEFAULT }
+        Self { resource, settings: Settings::unset() }
     }
 }
 

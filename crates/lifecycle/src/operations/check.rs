@@ -39,8 +39,9 @@ impl Lifecycle<'_> {
         settings: &Settings,
         absent: Option<Absence<'_>>,
     ) -> Result<CheckResult, Failure> {
-        // The tracker may add the name of an interrupted Create to the old inputs.
-        let exists = is_deployed(&request.olds);
+        // The tracker may add the name of an interrupted Create to the old inputs. The converter passes an empty key, only
+        // to prevent a generated name.
+        let exists = request.olds.as_ref().is_some_and(|olds| !olds.contains_key(""));
         let named = self.records.zip(self.resource_type.auto_name());
         let tracker = named.map(|(records, name)| NameTracker::begin(records, name.property, request));
         let checked = check_inputs(self.resource_type, request, exists, settings, self.schema().as_deref(), absent)?;
@@ -54,11 +55,6 @@ impl Lifecycle<'_> {
     }
 }
 
-/// Whether old inputs are those of an existing resource. The converter passes an empty key to prevent a generated name.
-fn is_deployed(olds: &Map) -> bool {
-    !olds.is_empty() && !olds.contains_key("")
-}
-
 /// If the resource `exists`, a finding that its old inputs also have is not reported.
 fn check_inputs(
     resource_type: ResourceType,
@@ -70,17 +66,19 @@ fn check_inputs(
 ) -> Result<CheckResult, Failure> {
     let mut news = std::mem::take(&mut request.news);
     let CheckRequest { urn, olds, random_seed, naming, .. } = &*request;
+    let olds = olds.as_ref();
+    let had = |property| olds.is_some_and(|olds| olds.contains_key(property));
     python_keys::translate(resource_type.properties(), &mut news);
     nulls::remove_unset(resource_type.resource, &mut news);
-    former::preserve(resource_type, urn, olds, &mut news);
+    olds.iter().for_each(|olds| former::preserve(resource_type, urn, olds, &mut news));
     nested::copy_name(resource_type.resource, olds, &mut news);
 
     let (mut generated, mut missing_name) = (None, None);
     let is_required = |property| schema.is_none_or(|schema| schema.requires(resource_type.resource, property));
     // Do not name an existing unnamed resource, because that would rename or replace it.
-    if let Some(spec) = resource_type.auto_name().filter(|spec| olds.is_empty() || olds.contains_key(spec.property))
+    if let Some(spec) = resource_type.auto_name().filter(|spec| olds.is_none() || had(spec.property))
         && !news.contains_key(spec.property)
-        && (!olds.is_empty() || !nested::has_name(resource_type.resource, &news) || is_required(spec.property))
+        && (olds.is_some() || !nested::has_name(resource_type.resource, &news) || is_required(spec.property))
     {
         generated = Some(spec.property);
         let seed = if random_seed.is_empty() { &system_seed() } else { random_seed };
@@ -95,7 +93,7 @@ fn check_inputs(
                 .and_then(|(schema, property)| schema.name_pattern(property.cfn_name())),
         };
         missing_name = naming
-            .apply(NameRule::of(resource_type.resource), olds, &mut news)
+            .apply(NameRule::of(resource_type.resource), olds.unwrap_or(const { &Map::new() }), &mut news)
             .map_err(|error| Failure::invalid_argument(format!("failed to apply auto-naming: {error}")))?
             .filter(|_| is_required(spec.property));
     }
@@ -105,8 +103,7 @@ fn check_inputs(
     let tag_warning = default_tags::apply(resource_type.resource, schema, &settings.default_tags, &mut news);
     warnings.extend(tag_warning.map_err(|error| Failure::invalid_argument(error.to_string()))?);
 
-    let nothing = Map::new();
-    let deployed = if exists { olds } else { &nothing };
+    let deployed = olds.filter(|_| exists);
     let validate =
         |news: &Map, generated| Validation::since(resource_type.resource, deployed, news, Given { schema, generated });
     let mut validation = validate(&news, generated);
@@ -114,7 +111,7 @@ fn check_inputs(
     // A schema can forbid the name together with another input. Drop a newly generated name if that only removes
     // violations.
     if !validation.doubts.is_empty()
-        && let Some(property) = generated.filter(|property| !olds.contains_key(*property))
+        && let Some(property) = generated.filter(|property| !had(property))
     {
         let mut unnamed = news.clone();
         unnamed.remove(property);
@@ -135,7 +132,7 @@ fn check_inputs(
     let Validation { mut failures, doubts } = validation;
     failures.extend(missing_name);
     if let Some(warning) = size::warning(&news)
-        && size::warning(deployed).is_none()
+        && deployed.and_then(size::warning).is_none()
     {
         warnings.push(warning);
     }

@@ -21,7 +21,7 @@ impl<'a> NameTracker<'a> {
     pub(crate) fn begin(records: &'a dyn Records, property: &'a str, request: &mut CheckRequest) -> Self {
         let has_name = |inputs: &Map| inputs.get(property).is_some_and(|name| !name.unsecret().is_null());
         let mode = request.naming.as_ref().map(|naming| naming.mode);
-        let origin = match (has_name(&request.news), has_name(&request.olds), mode) {
+        let origin = match (has_name(&request.news), request.olds.as_ref().is_some_and(has_name), mode) {
             (true, _, _) => NameOrigin::Program,
             (false, false, None | Some(EngineNamingMode::Propose)) => NameOrigin::Generated,
             (false, _, _) => NameOrigin::Supplied,
@@ -29,7 +29,7 @@ impl<'a> NameTracker<'a> {
         if origin == NameOrigin::Generated
             && let Some(name) = records.interrupted_name(request.urn.as_str(), property)
         {
-            request.olds.insert(property.to_owned(), name.into());
+            request.olds.get_or_insert_default().insert(property.to_owned(), name.into());
         }
         Self { records, urn: request.urn.as_str().to_owned(), property, origin }
     }

@@ -58,13 +58,8 @@ fn default_tags_fit_every_type() {
     let mut tagged = 0;
     for resource in generated::resources() {
         let urn = Urn::new("dev", "test", None, resource.token(), "thing").unwrap();
-        let request = |news: Map| CheckRequest {
-            urn: urn.clone(),
-            olds: Map::new(),
-            news,
-            random_seed: vec![1; 32],
-            naming: None,
-        };
+        let request =
+            |news: Map| CheckRequest { urn: urn.clone(), olds: None, news, random_seed: vec![1; 32], naming: None };
         let Some(tags) = resource.tags() else { continue };
         let response = check(resource, request(Map::new()), &settings).unwrap();
         let about_tags = response.failures.iter().filter(|failure| failure.property.starts_with(tags.property));
@@ -127,8 +122,7 @@ fn check_accepts_whatever_the_schema_allows() {
     for resource in generated::resources() {
         let urn = Urn::new("dev", "test", None, resource.token(), "thing").unwrap();
         for news in samples_of(resource, Property::input) {
-            let request =
-                CheckRequest { urn: urn.clone(), olds: Map::new(), news, random_seed: vec![1; 32], naming: None };
+            let request = CheckRequest { urn: urn.clone(), olds: None, news, random_seed: vec![1; 32], naming: None };
             let response = check(resource, request, &Settings::default()).unwrap();
             let failures: Vec<_> = response.failures.iter().map(|failure| &failure.reason).collect();
             assert!(failures.is_empty(), "{}: {failures:?}", resource.token());

@@ -9,11 +9,12 @@ use value::{Map, Urn};
 
 use crate::support::calls::{check, check_against};
 use crate::support::values;
+use crate::support::values::deployed;
 
 fn checked(token: &str, news: Map, settings: &Settings) -> CheckResult {
     let resource = generated::resource(token).unwrap_or_else(|| panic!("{token}"));
     let urn = Urn::new("dev", "test", None, token, "thing").unwrap();
-    let request = CheckRequest { urn, olds: Map::new(), news, random_seed: vec![1; 32], naming: None };
+    let request = CheckRequest { urn, olds: None, news, random_seed: vec![1; 32], naming: None };
     check(resource, request, settings).unwrap()
 }
 
@@ -77,7 +78,13 @@ fn name_that_the_engine_dictates_is_validated_like_an_explicit_one() {
         let named = Map::from([(resource.auto_name().unwrap().property.to_owned(), name.into())]);
         let dictated = |olds: Map| {
             let naming = Some(EngineNaming { proposed: name.to_owned(), mode: EngineNamingMode::Enforce });
-            let request = CheckRequest { urn: values::urn(name), olds, news: Map::new(), random_seed: vec![1], naming };
+            let request = CheckRequest {
+                urn: values::urn(name),
+                olds: deployed(olds),
+                news: Map::new(),
+                random_seed: vec![1],
+                naming,
+            };
             let checked = check(resource, request, &Settings::default()).unwrap();
             assert_eq!(checked.inputs, named);
             checked.warnings
@@ -103,13 +110,8 @@ fn named(
         ..Settings::default()
     };
     let made = |schema| {
-        let request = CheckRequest {
-            urn: urn.clone(),
-            olds: Map::new(),
-            news: Map::new(),
-            random_seed: vec![1; 32],
-            naming: None,
-        };
+        let request =
+            CheckRequest { urn: urn.clone(), olds: None, news: Map::new(), random_seed: vec![1; 32], naming: None };
         let response = check_against(resource, request, &settings, schema, None);
         Some(response.inputs.get(spec.property)?.as_str().unwrap().to_owned())
     };

@@ -68,19 +68,13 @@ impl Extension {
         let inputs = std::mem::take(&mut request.news);
         let mut definition = match Definition::parse(&inputs) {
             Ok(definition) if !is_incomplete(&inputs) => definition,
-            result => {
-                return Ok(CheckResult {
-                    inputs,
-                    failures: result.err().into_iter().collect(),
-                    ..CheckResult::default()
-                });
-            }
+            result => return Ok(CheckResult { failures: result.err().into_iter().collect(), ..inputs.into() }),
         };
 
-        let (olds, mut news) = (flatten_inputs(&request.olds), flatten_inputs(&inputs));
+        let (olds, mut news) = (request.olds.as_ref().map(flatten_inputs), flatten_inputs(&inputs));
         remove_unset_cfn_nulls((self.built_in)(&definition.type_name), &mut news);
         // The Go provider never sent its generated names, so AWS named those resources. They keep their names.
-        definition.auto_name.take_if(|name| !request.olds.is_empty() && !olds.contains_key(&name.property));
+        definition.auto_name.take_if(|name| olds.as_ref().is_some_and(|olds| !olds.contains_key(&name.property)));
 
         let generated =
             definition.auto_name.as_ref().map(|name| name.property.as_str()).filter(|name| !news.contains_key(*name));
@@ -88,7 +82,7 @@ impl Extension {
         let lifecycle = self.lifecycle(definition.untyped_metadata(&news)?, records);
         let mut flat = CheckRequest {
             urn: request.urn.clone(),
-            olds,
+            olds: olds.filter(|olds| !olds.is_empty()),
             news,
             random_seed: request.random_seed.clone(),
             naming: request.naming.clone(),
@@ -98,7 +92,7 @@ impl Extension {
         if let Some(sources) = sources {
             let subject = Subject {
                 type_name: &definition.type_name,
-                olds: &request.olds,
+                olds: request.olds.as_ref(),
                 generated,
                 is_strict: settings.strict,
             };

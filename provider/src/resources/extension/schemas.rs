@@ -44,7 +44,7 @@ impl Sources<'_> {
 /// The resource that Check validates.
 pub(super) struct Subject<'a> {
     pub type_name: &'a str,
-    pub olds: &'a Map,
+    pub olds: Option<&'a Map>,
     /// The property whose value the provider has generated.
     pub generated: Option<&'a str>,
     pub is_strict: bool,
@@ -55,8 +55,8 @@ impl Extension {
     pub(super) async fn validate(self, subject: Subject<'_>, sources: Sources<'_>, checked: &mut CheckResult) {
         let Subject { type_name, olds, generated, is_strict } = subject;
         let Some(news) = field(&checked.inputs, PROPERTIES) else { return };
-        let has_new_type = !olds.is_empty() && !changes(&[TYPE], olds, &checked.inputs).is_empty();
-        let deployed = field(olds, PROPERTIES).filter(|_| !has_new_type);
+        let has_new_type = olds.is_some_and(|olds| !changes(&[TYPE], olds, &checked.inputs).is_empty());
+        let deployed = olds.filter(|_| !has_new_type).and_then(|olds| field(olds, PROPERTIES));
         // An unknown type has no name.
         if type_name.is_empty() || deployed == Some(news) {
             return;

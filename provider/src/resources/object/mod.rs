@@ -76,8 +76,8 @@ pub(crate) async fn check(request: &mut CheckRequest) -> Result<CheckResult, Fai
 
 async fn digest(request: &CheckRequest, warnings: &mut Vec<String>) -> Result<Option<Value>, CheckFailure> {
     let inputs = Inputs::parse(&request.news)?;
-    let is_imported = !request.olds.is_empty() && field(&request.olds, SOURCE).is_none();
-    let stored = field(&request.olds, DIGEST).and_then(|digest| digest.unsecret().as_str());
+    let is_imported = request.olds.as_ref().is_some_and(|olds| field(olds, SOURCE).is_none());
+    let stored = request.olds.as_ref().and_then(|olds| field(olds, DIGEST)?.unsecret().as_str());
     let digest = match inputs.source {
         Some(source) => match (content::digest(source).await, stored) {
             (Ok((digest, notes)), _) => {
@@ -98,7 +98,7 @@ async fn digest(request: &CheckRequest, warnings: &mut Vec<String>) -> Result<Op
 /// Whether the source is the old one, and a file of it no longer exists. Any other problem, such as a new link that leaves
 /// the folder, is a change that must not be hidden.
 fn has_old_source(request: &CheckRequest) -> bool {
-    let (old, new) = (field(&request.olds, SOURCE), field(&request.news, SOURCE));
+    let (old, new) = (request.olds.as_ref().and_then(|olds| field(olds, SOURCE)), field(&request.news, SOURCE));
     old.zip(new).is_some_and(|(old, new)| old.unsecret() == new.unsecret() && files::has_missing_path(new.unsecret()))
 }
 

@@ -14,6 +14,7 @@ use value::Urn;
 use super::{Inputs, Recorded};
 use crate::resources::Implementation;
 
+pub(crate) use check::Check;
 pub(crate) use read::Read;
 
 /// The resource that a call is about.

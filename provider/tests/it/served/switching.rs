@@ -10,7 +10,7 @@ use crate::support::calls::{check, diff, embedded_schema};
 use crate::support::deployment::NOTHING;
 use crate::support::samples::samples_of;
 use crate::support::stored::{DiffRequest, checkpoint};
-use crate::support::values::{self, props, state, urn};
+use crate::support::values::{self, deployed, props, state, urn};
 
 const GROUP: &str = "personalize:DatasetGroup";
 
@@ -29,7 +29,8 @@ fn group(tags: &[Json]) -> Json {
 /// Runs Check with the default tag `team=core` and the type's schema.
 fn checked(resource: Resource, olds: Map, news: Map) -> CheckResult {
     let settings = Settings { default_tags: [("team".to_owned(), "core".into())].into(), ..Settings::default() };
-    let request = CheckRequest { urn: urn("thing"), olds, news, random_seed: vec![1; 32], naming: None };
+    let request =
+        CheckRequest { urn: urn("thing"), olds: deployed(olds), news, random_seed: vec![1; 32], naming: None };
     check(resource, request, &settings).unwrap()
 }
 
@@ -223,8 +224,13 @@ fn a_generated_name_stays_if_its_property_is_no_longer_autonamed() {
         // The program set these, and has removed them.
         (json!({ "thingName": "web-prod", "roleName": "web-0a1b2c3" }), json!({})),
     ] {
-        let request =
-            CheckRequest { urn: urn("web"), olds: props(olds), news: Map::new(), random_seed: vec![1], naming: None };
+        let request = CheckRequest {
+            urn: urn("web"),
+            olds: deployed(props(olds)),
+            news: Map::new(),
+            random_seed: vec![1],
+            naming: None,
+        };
         assert_eq!(check(thing, request, &Settings::default()).unwrap().inputs, props(expected));
     }
 }

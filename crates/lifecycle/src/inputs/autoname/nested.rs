@@ -21,16 +21,13 @@ pub(crate) fn has_name(resource: Resource, news: &Map) -> bool {
 ///
 /// The Go provider generates a name for inputs that have none at the top level, and then replaces the resource. With the
 /// copy in the state, a stack can switch back to it.
-pub(crate) fn copy_name(resource: Resource, olds: &Map, news: &mut Map) {
+pub(crate) fn copy_name(resource: Resource, olds: Option<&Map>, news: &mut Map) {
     let (Some(spec), Some(path)) = (resource.auto_name(), NameRule::of(resource).and_then(|rule| rule.nested)) else {
         return;
     };
     let Some(name) = value_at(news, path).filter(|_| !news.contains_key(spec.property)) else { return };
-    let applies = match value_at(olds, spec.property) {
-        // An old name of its own is the one in effect.
-        Some(outer) => value_at(olds, path) == Some(outer),
-        None => olds.is_empty() || value_at(olds, path) == Some(name),
-    };
+    // An old name of its own is the one in effect.
+    let applies = olds.is_none_or(|olds| value_at(olds, path) == value_at(olds, spec.property).or(Some(name)));
     if applies {
         let is_secret = path.split('/').next().and_then(|first| news.get(first)).is_some_and(|outer| {
             outer.is_secret()

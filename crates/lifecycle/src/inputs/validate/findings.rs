@@ -31,6 +31,15 @@ pub(super) struct Finding {
 /// The findings in the old inputs: the offending values of each [`Finding::identity`].
 pub(super) struct Existing(HashMap<String, HashMap<Option<String>, usize>>);
 
+/// Those with and without the secret marks. A secret leaves some keywords undecided, and the program may have removed the mark.
+pub(super) struct Deployed(pub(super) [Existing; 2]);
+
+impl Deployed {
+    pub(super) fn omit_from(&mut self, findings: &mut Vec<Finding>) {
+        findings.retain(|finding| !self.0.each_mut().map(|existing| existing.take(finding)).contains(&true));
+    }
+}
+
 impl Existing {
     pub(super) fn of(findings: impl IntoIterator<Item = Finding>) -> Self {
         let mut counts = HashMap::<_, HashMap<_, usize>>::new();

@@ -21,7 +21,7 @@ use crate::inputs::python_keys;
 use crate::model::names::is_reserved;
 use crate::model::place::revealed;
 use crate::model::requests::{CheckFailure, FailureKind};
-use findings::{Existing, Finding};
+use findings::{Deployed, Existing, Finding};
 
 pub use schema::{NamePattern, Schema, Schemas};
 
@@ -66,16 +66,16 @@ pub struct Given<'a> {
 impl Validation {
     /// Validates the inputs of a new resource.
     pub fn of(resource: Resource, inputs: &Map, given: Given<'_>) -> Self {
-        Self::since(resource, &Map::new(), inputs, given)
+        Self::since(resource, None, inputs, given)
     }
 
     /// Validates `news`, and omits the violations that the deployed inputs `olds` also have.
     ///
     /// That includes a missing required property that is nested or write-only, because an import produces such inputs.
-    pub(crate) fn since(resource: Resource, olds: &Map, news: &Map, given: Given<'_>) -> Self {
+    pub(crate) fn since(resource: Resource, olds: Option<&Map>, news: &Map, given: Given<'_>) -> Self {
         let mut found = Findings::of(resource, news, given);
         let has_findings = !found.failures.is_empty() || !found.doubts.is_empty();
-        if has_findings && !olds.is_empty() {
+        if let Some(olds) = olds.filter(|_| has_findings) {
             let mut olds = olds.clone();
             olds.retain(|name, _| !is_reserved(name));
             python_keys::translate(resource.properties(), &mut olds);
@@ -87,12 +87,9 @@ impl Validation {
                 let Findings { failures, doubts } = Findings::of(resource, olds, given);
                 Existing::of(failures.into_iter().filter(is_tolerated).chain(doubts))
             };
-            // A secret leaves some keywords undecided, and the program may have removed the mark.
-            let mut marked = existing(&olds);
-            let mut unmarked = existing(&revealed(&olds));
-            for findings in [&mut found.failures, &mut found.doubts] {
-                findings.retain(|finding| ![marked.take(finding), unmarked.take(finding)].contains(&true));
-            }
+            let mut deployed = Deployed([&olds, &revealed(&olds)].map(existing));
+            deployed.omit_from(&mut found.failures);
+            deployed.omit_from(&mut found.doubts);
         }
         let mut seen = HashSet::new();
         found.doubts.retain(|doubt| seen.insert(doubt.message.reason.clone()));

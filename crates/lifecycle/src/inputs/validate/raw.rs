@@ -5,7 +5,7 @@
 
 use value::Value;
 
-use super::findings::{Existing, Finding};
+use super::findings::{Deployed, Existing, Finding};
 use super::instance::{Instance, Presence, Shape};
 use super::keywords::has_type;
 use super::path::{Path, Step};
@@ -31,11 +31,9 @@ pub fn validate(schema: &Schema, input: &str, olds: Option<&Value>, news: &Value
     let unknown = found.iter().filter(|finding| matches!(finding.message.kind, FailureKind::Unknown { .. }));
     let unknown = Vec::from_iter(unknown.map(|finding| finding.message.property.clone()));
     if let Some(olds) = olds.filter(|_| !found.is_empty()) {
-        // A secret leaves some keywords undecided, and the program may have removed the mark.
         let mut revealed = olds.clone();
         reveal(&mut revealed);
-        let [mut marked, mut unmarked] = [olds, &revealed].map(|olds| Existing::of(findings(schema, input, olds).0));
-        found.retain(|finding| ![marked.take(finding), unmarked.take(finding)].contains(&true));
+        Deployed([olds, &revealed].map(|olds| Existing::of(findings(schema, input, olds).0))).omit_from(&mut found);
     }
     let mut findings = Vec::from_iter(found.into_iter().map(|finding| finding.message));
     findings.sort_by(|one, other| one.reason.cmp(&other.reason));

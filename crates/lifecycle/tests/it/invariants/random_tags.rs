@@ -202,11 +202,7 @@ fn check_is_idempotent_with_default_and_ignored_tags() {
         let subject = ResourceType { resource: tagged(style), settings: ignoring };
         let run_check = |news: Map| -> Result<CheckResult, Failure> {
             let urn = Urn::new("dev", "test", None, "aws-native:test:Thing", "thing").unwrap();
-            check(
-                subject,
-                CheckRequest { urn, olds: Map::new(), news, random_seed: vec![1; 32], naming: None },
-                &settings,
-            )
+            check(subject, CheckRequest { urn, olds: None, news, random_seed: vec![1; 32], naming: None }, &settings)
         };
 
         let given = TagGenerator { random: Random::new(seed), style }.tags();

@@ -10,10 +10,12 @@ use crate::known_types::resource;
 use crate::known_types::values::{props, urn, val};
 use crate::support::calls::check;
 use crate::support::deployment::{Deployment, NOTHING};
+use crate::support::values::deployed;
 
 fn name_with(resource: Resource, logical: &str, (olds, news): (Json, Json)) -> Option<Value> {
     let (olds, news) = (props(olds), props(news));
-    let request = CheckRequest { urn: urn(logical), olds, news, random_seed: vec![0; 32], naming: None };
+    let request =
+        CheckRequest { urn: urn(logical), olds: deployed(olds), news, random_seed: vec![0; 32], naming: None };
     let mut inputs = check(resource, request, &Settings::default()).unwrap().inputs;
     inputs.remove(resource.auto_name().unwrap().property)
 }

@@ -7,6 +7,7 @@ use value::{Map, Unknown, Urn, Value};
 use crate::support::calls::{check, diff};
 use crate::support::samples::samples_of;
 use crate::support::stored::{DiffRequest, checkpoint};
+use crate::support::values::deployed;
 
 /// Diffs `inputs` with one of them unknown, as a probe and then after a Check.
 fn probe_and_preview(resource: Resource, inputs: &Map, name: &str) -> [DiffResult; 2] {
@@ -23,7 +24,7 @@ fn probe_and_preview(resource: Resource, inputs: &Map, name: &str) -> [DiffResul
         ignore_changes: Vec::new(),
     };
     let probe = diff(resource, &request);
-    let checked = CheckRequest { urn, olds: inputs.clone(), news, random_seed: vec![1; 32], naming: None };
+    let checked = CheckRequest { urn, olds: deployed(inputs.clone()), news, random_seed: vec![1; 32], naming: None };
     check(resource, checked, &Settings::default()).unwrap();
     [probe, diff(resource, &request)]
 }

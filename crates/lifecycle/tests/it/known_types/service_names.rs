@@ -12,6 +12,7 @@ use serde_json::{Value as Json, json};
 use crate::known_types::resource;
 use crate::known_types::values::{props, urn};
 use crate::support::calls::{check_against, embedded_schema};
+use crate::support::values::deployed;
 
 const TABLE: &str = include_str!("../../../../../cf-schemas/semantics/service-names.tsv");
 const WRITTEN_RULES: [&str; 2] = [
@@ -57,7 +58,8 @@ impl Subject {
 
     fn check(&self, logical: &str, olds: Json, news: Json) -> CheckResult {
         let (olds, news) = (props(olds), props(news));
-        let request = CheckRequest { urn: urn(logical), olds, news, random_seed: vec![0; 32], naming: None };
+        let request =
+            CheckRequest { urn: urn(logical), olds: deployed(olds), news, random_seed: vec![0; 32], naming: None };
         check_against(self.resource, request, &self.settings, Some(Arc::clone(&self.schema)), None)
     }
 

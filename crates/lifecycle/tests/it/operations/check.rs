@@ -9,11 +9,12 @@ use crate::operations::models::*;
 use crate::operations::values::{props, urn};
 use crate::support::calls::check;
 use crate::support::stored::Failure;
+use crate::support::values::deployed;
 
 fn run(resource: Resource, olds: Json, news: Json) -> Result<CheckResult, Failure> {
     let request = CheckRequest {
         urn: urn("thing"),
-        olds: props(olds),
+        olds: deployed(props(olds)),
         news: props(news),
         random_seed: vec![0; 32],
         naming: None,
@@ -181,7 +182,7 @@ fn without_a_seed_names_differ() {
     let name = || {
         let request = CheckRequest {
             urn: urn("thing"),
-            olds: props(json!({})),
+            olds: deployed(props(json!({}))),
             news: props(json!({})),
             random_seed: Vec::new(),
             naming: None,

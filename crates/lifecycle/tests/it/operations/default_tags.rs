@@ -13,6 +13,7 @@ use crate::operations::models::*;
 use crate::operations::values::{props, urn};
 use crate::support::calls::check;
 use crate::support::stored::Failure;
+use crate::support::values::deployed;
 
 /// Runs Check with default tags `{b: 2, a: 1}`, which are merged in key order.
 fn run(resource: Resource, news: Json) -> Result<CheckResult, Failure> {
@@ -20,7 +21,7 @@ fn run(resource: Resource, news: Json) -> Result<CheckResult, Failure> {
     let settings = Settings { default_tags: BTreeMap::from(defaults), ..Settings::default() };
     let request = CheckRequest {
         urn: urn("thing"),
-        olds: props(json!({})),
+        olds: deployed(props(json!({}))),
         news: props(news),
         random_seed: vec![0; 32],
         naming: None,
@@ -223,7 +224,7 @@ fn merging_is_idempotent() {
         let request = CheckRequest {
             urn: urn("thing"),
             // The engine records only inputs that passed Check.
-            olds: if once.failures.is_empty() { once.inputs.clone() } else { BTreeMap::new() },
+            olds: deployed(if once.failures.is_empty() { once.inputs.clone() } else { BTreeMap::new() }),
             news: once.inputs.clone(),
             random_seed: vec![0; 32],
             naming: None,
@@ -263,7 +264,7 @@ fn secret_default_tags_stay_secret() {
         for given in [json!({}), json!({ "tags": null })] {
             let request = CheckRequest {
                 urn: urn("thing"),
-                olds: props(json!({})),
+                olds: deployed(props(json!({}))),
                 news: props(given),
                 random_seed: vec![0; 32],
                 naming: None,

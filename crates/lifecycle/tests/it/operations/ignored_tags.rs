@@ -7,7 +7,6 @@ use lifecycle::{CheckRequest, Settings, state};
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use serde_json::{Value as Json, json};
-use value::Map;
 
 use crate::operations::models::*;
 use crate::operations::values::{props, state, urn};
@@ -182,7 +181,7 @@ fn setting_an_ignored_tag_warns() {
     let warnings = |subject: ResourceType, tags: Json| {
         let request = CheckRequest {
             urn: urn("thing"),
-            olds: Map::new(),
+            olds: None,
             news: props(json!({ "tags": tags })),
             random_seed: Vec::new(),
             naming: None,

@@ -7,6 +7,7 @@ use value::{Map, Urn};
 use super::calls;
 use super::fake_cloud::FakeCloud;
 use super::stored::{DiffRequest, Failure, ReadRequest, UpdateRequest, checkpoint};
+use super::values::deployed;
 
 /// The engine's state record of a resource. A call that fails with partial state stores it and returns the failure.
 #[derive(Clone)]
@@ -36,7 +37,8 @@ impl Record {
 
     pub fn check(&self, news: Map) -> CheckResult {
         let olds = self.engine_inputs.clone().unwrap_or_default();
-        let request = CheckRequest { urn: self.urn.clone(), olds, news, random_seed: vec![1; 32], naming: None };
+        let request =
+            CheckRequest { urn: self.urn.clone(), olds: deployed(olds), news, random_seed: vec![1; 32], naming: None };
         calls::check(self.resource_type, request, &Settings::default()).unwrap()
     }
 

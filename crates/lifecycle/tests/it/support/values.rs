@@ -35,3 +35,8 @@ pub fn state(outputs: Json, inputs: Json) -> Map {
 pub fn urn(name: &str) -> Urn {
     Urn::new("dev", "test", None, "aws-native:test:Thing", name).unwrap()
 }
+
+/// The old inputs of a Check. Empty ones stand for a new resource, as on the wire.
+pub fn deployed(olds: Map) -> Option<Map> {
+    Some(olds).filter(|olds| !olds.is_empty())
+}

@@ -102,8 +102,8 @@ impl Layout {
 pub struct Subject<'a> {
     pub cfn_type: &'a str,
     pub layout: Layout,
-    /// The deployed inputs, whose findings are not reported. They are empty for a new resource.
-    pub olds: &'a Map,
+    /// The deployed inputs, whose findings are not reported. A new resource has none.
+    pub olds: Option<&'a Map>,
     /// Whether findings are failures.
     pub strict: bool,
     pub is_ignored: &'a dyn Fn(&str) -> bool,
@@ -132,8 +132,8 @@ impl RuleSet {
         let rules = Vec::from_iter(all.iter().filter(|rule| rule.has_dates || !has_no_new_findings));
 
         let mut found = findings(&rules, subject, &checked.inputs);
-        if !found.is_empty() && !subject.olds.is_empty() {
-            let mut is_new = which_are_new(&rules, subject, &checked.inputs).into_iter();
+        if let Some(olds) = subject.olds.filter(|_| !found.is_empty()) {
+            let mut is_new = which_are_new(&rules, subject, olds, &checked.inputs).into_iter();
             found.retain(|finding| is_new.next() != Some(false) || finding.is_dated);
         }
         let warnings = reported(found.iter().filter(|finding| !subject.strict || finding.is_dated));
@@ -173,13 +173,13 @@ impl RuleSet {
 }
 
 /// Whether the inputs are the deployed ones, without a secret or an unknown, which would change their findings.
-fn is_plain_repetition(olds: &Map, news: &Map) -> bool {
-    !olds.is_empty() && olds == news && !news.values().any(|value| value.contains_secret() || value.contains_unknown())
+fn is_plain_repetition(olds: Option<&Map>, news: &Map) -> bool {
+    olds == Some(news) && !news.values().any(|value| value.contains_secret() || value.contains_unknown())
 }
 
 /// For each finding in `news`, whether the old inputs lack it. Marking a value as secret changes only its message.
-fn which_are_new(rules: &[&Rule], subject: Subject<'_>, news: &Map) -> Vec<bool> {
-    let mut existing = Existing::of(findings(rules, subject, &revealed(subject.olds)));
+fn which_are_new(rules: &[&Rule], subject: Subject<'_>, olds: &Map, news: &Map) -> Vec<bool> {
+    let mut existing = Existing::of(findings(rules, subject, &revealed(olds)));
     findings(rules, subject, &revealed(news)).iter().map(|finding| !existing.take(finding)).collect()
 }
 

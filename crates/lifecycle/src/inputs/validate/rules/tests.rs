@@ -34,7 +34,14 @@ fn check(name: &str, news: &Json, strict_olds: Option<&Json>, now: Duration) -> 
     };
     let olds = strict_olds.map(map).unwrap_or_default();
     let strict = strict_olds.is_some();
-    let subject = Subject { cfn_type: &cfn_type, layout, olds: &olds, strict, is_ignored: &|_| false, now };
+    let subject = Subject {
+        cfn_type: &cfn_type,
+        layout,
+        olds: Some(&olds).filter(|olds| !olds.is_empty()),
+        strict,
+        is_ignored: &|_| false,
+        now,
+    };
     let mut checked = CheckResult { inputs: map(news), ..CheckResult::default() };
     RuleSet::new(generated::RULES).check(subject, &mut checked);
     let failures = checked.failures.into_iter().map(|failure| format!("!{}", failure.reason));

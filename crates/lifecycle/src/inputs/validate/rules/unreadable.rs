@@ -16,7 +16,7 @@ pub(super) fn check(subject: Subject<'_>, checked: &mut CheckResult) {
         Layout::Sdk(_) => Some(&checked.inputs),
         Layout::Nested(name) => checked.inputs.get(name).map(Value::unsecret).and_then(Value::as_object),
     };
-    let Some(inputs) = inputs.filter(|_| subject.olds.is_empty() && !(subject.is_ignored)(UNREADABLE_RULE)) else {
+    let Some(inputs) = inputs.filter(|_| subject.olds.is_none() && !(subject.is_ignored)(UNREADABLE_RULE)) else {
         return;
     };
 

@@ -7,6 +7,7 @@ use serde_json::json;
 use super::{thing, warned};
 use crate::operations::values::{props, urn};
 use crate::support::calls::check_against;
+use crate::support::values::deployed;
 
 #[test]
 fn root_violation_has_no_path() {
@@ -62,7 +63,7 @@ fn strict_validation_turns_warnings_into_failures() {
     .unwrap();
     let request = CheckRequest {
         urn: urn("thing"),
-        olds: props(json!({})),
+        olds: deployed(props(json!({}))),
         news: props(json!({ "inner": { "one": "ab" } })),
         random_seed: vec![0; 32],
         naming: None,
@@ -79,7 +80,7 @@ fn strict_validation_turns_warnings_into_failures() {
 fn a_region_without_the_type_is_a_warning() {
     let request = CheckRequest {
         urn: urn("thing"),
-        olds: props(json!({})),
+        olds: deployed(props(json!({}))),
         news: props(json!({})),
         random_seed: vec![0; 32],
         naming: None,

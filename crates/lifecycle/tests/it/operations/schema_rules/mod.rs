@@ -9,6 +9,7 @@ use serde_json::{Value as Json, json};
 use crate::operations::models::*;
 use crate::operations::values::{props, urn};
 use crate::support::calls::check_against;
+use crate::support::values::deployed;
 
 mod documents;
 mod property_groups;
@@ -36,7 +37,7 @@ fn warned(schema: &Json, news: Json) -> Vec<String> {
     let schema = Schema::parse(&schema.to_string()).unwrap();
     let request = CheckRequest {
         urn: urn("thing"),
-        olds: props(json!({})),
+        olds: deployed(props(json!({}))),
         news: props(news),
         random_seed: vec![0; 32],
         naming: None,
