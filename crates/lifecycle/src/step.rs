@@ -57,11 +57,9 @@ impl Step {
         }
     }
 
-    /// Records a Diff, and returns its kind.
-    pub fn diffed(&mut self, news: &Map) -> DiffKind {
-        let kind = self.classify(news);
+    /// Records a Diff, after which the next one no longer follows a Check.
+    pub fn diffed(&mut self) {
         self.check = None;
-        kind
     }
 }
 
@@ -107,7 +105,9 @@ mod tests {
         ] {
             let mut step = Step::default();
             checked.into_iter().for_each(|inputs| step.checked(inputs));
-            assert_eq!([step.diffed(news), step.diffed(news)], [first, second], "{checked:?} {news:?}");
+            let before = step.classify(news);
+            step.diffed();
+            assert_eq!([before, step.classify(news)], [first, second], "{checked:?} {news:?}");
         }
     }
 }

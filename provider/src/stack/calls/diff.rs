@@ -39,7 +39,7 @@ impl Memory {
                 result.warnings.extend(default_tags_warning(*it, &result.replaces));
             }
             let entry = stack.entry(kind, urn, id, state, placement, diff_kind.pulumi(urn)).await?;
-            stack.plan(entry, &request, &mut result).await?;
+            stack.plan(entry, &request, diff_kind, &mut result).await?;
         }
         Ok((request, result))
     }
@@ -52,8 +52,14 @@ impl Stack<'_> {
     }
 
     /// Completes the result of a Diff, and records the plan for the run's later calls.
-    async fn plan(self, mut entry: Entry, request: &DiffRequest, result: &mut DiffResult) -> Result<(), Failure> {
-        let kind = self.records.client.steps.with(entry.urn.as_str(), |step| step.diffed(&request.news));
+    async fn plan(
+        self,
+        mut entry: Entry,
+        request: &DiffRequest,
+        kind: DiffKind,
+        result: &mut DiffResult,
+    ) -> Result<(), Failure> {
+        self.records.client.steps.with(entry.urn.as_str(), |step| step.diffed());
         self.step(&entry.urn, |step| step.diffed(kind));
         if kind == DiffKind::Probe {
             self.note_deployment(&entry.urn);
