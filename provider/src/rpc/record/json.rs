@@ -2,60 +2,153 @@
 //!
 //! Fields have their names from `provider.proto`. Secrets keep their envelopes, and bytes are hexadecimal.
 
-mod provider;
-mod resource;
+use std::collections::HashMap;
 
+use bytes::Bytes;
 use protocol::codec::{DecodeOptions, SECRET_SIGNATURE, decode};
-use serde_json::{Map as JsonMap, Value as Json, json};
+use protocol::pulumirpc::check_request::AutonamingOptions;
+use protocol::pulumirpc::check_request::autonaming_options::Mode;
+use protocol::pulumirpc::configure_error_missing_keys::MissingKey;
+use protocol::pulumirpc::diff_response::DiffChanges;
+use protocol::pulumirpc::parameterize_request::{Parameters, ParametersValue};
+use protocol::pulumirpc::property_diff::Kind;
+use serde_json::{Value as Json, json};
 use value::Value;
 use value::json::SIGNATURE_KEY;
 
-use super::super::Field;
-use super::super::pb;
+use crate::rpc::{Field, pb};
 
-/// A message that can be logged.
-pub(in super::super) trait ToJson {
+/// A message, or a field of one, that can be logged. A message omits the fields that are null here.
+pub(in crate::rpc) trait ToJson {
     fn to_json(&self) -> Json;
 }
 
-/// Builds a JSON object, omitting fields that have their default value.
-#[derive(Default)]
-pub(super) struct Fields(JsonMap<String, Json>);
+/// Lists the logged fields of messages: `field`, or `field as "name"`, and `=> function` if its type does not decide its format.
+macro_rules! messages {
+    (@format $value:expr) => { $value.to_json() };
+    (@format $value:expr, $format:ident) => { $format(&$value) };
+    ($($message:ty { $($field:ident $(as $name:literal)? $(=> $format:ident)?),* })*) => {$(
+        impl ToJson for $message {
+            #[allow(deprecated, reason = "older engines send nothing but the variables of Configure")]
+            fn to_json(&self) -> Json {
+                let fields = [$(([$($name,)? stringify!($field)][0], messages!(@format self.$field $(, $format)?))),*];
+                fields.into_iter().filter(|(_, json)| !json.is_null()).collect()
+            }
+        }
+    )*};
+}
 
-impl Fields {
-    fn text(self, name: &str, text: &str) -> Self {
-        self.put(name, (!text.is_empty()).then(|| json!(text)))
+messages! {
+    pb::ProviderHandshakeRequest {
+        engine_address, root_directory, program_directory, configure_with_urn, supports_views,
+        supports_refresh_before_update, invoke_with_preview
     }
+    pb::ProviderHandshakeResponse { accept_secrets, accept_resources, accept_outputs, supports_autonaming_configuration }
+    pb::PluginAttach { address }
+    pb::PluginInfo { version }
+    pb::GetSchemaRequest { version, subpackage_name, subpackage_version }
+    pb::GetSchemaResponse { schema => size }
+    pb::ConfigureRequest {
+        variables, args, accept_secrets as "acceptSecrets", accept_resources as "acceptResources", sends_old_inputs,
+        sends_old_inputs_to_delete, id, urn, name, r#type as "type"
+    }
+    pb::ConfigureResponse {
+        accept_secrets as "acceptSecrets", supports_preview as "supportsPreview", accept_resources as "acceptResources",
+        accept_outputs as "acceptOutputs", supports_autonaming_configuration
+    }
+    pb::ConfigureErrorMissingKeys { missing_keys as "missingKeys" => missing_keys }
+    pb::InvokeRequest { tok, args, preview }
+    pb::InvokeResponse { r#return as "return", failures }
+    pb::ListRequest { token, query, limit, page_size, continuation_token }
+    pb::CallRequest { tok, args }
+    pb::CallResponse { r#return as "return", failures }
+    pb::ConstructRequest { r#type as "type", name, inputs }
+    pb::ConstructResponse { urn, state }
+    ParametersValue { name, version, value }
+    pb::ParameterizeResponse { name, version }
+    pb::GetMappingRequest { key, provider }
+    pb::GetMappingResponse { provider, data }
+    pb::GetMappingsRequest { key }
+    pb::GetMappingsResponse { providers }
 
-    fn boolean(self, name: &str, boolean: bool) -> Self {
-        self.put(name, boolean.then_some(Json::Bool(true)))
+    pb::CheckRequest { urn, olds, news, random_seed as "randomSeed", name, r#type as "type", autonaming, old_outputs }
+    AutonamingOptions { proposed_name, mode => naming_mode }
+    pb::CheckResponse { inputs, failures }
+    pb::DiffRequest { id, urn, olds, news, ignore_changes as "ignoreChanges", old_inputs, name, r#type as "type" }
+    pb::DiffResponse {
+        replaces, stables, delete_before_replace as "deleteBeforeReplace", changes => changes, diffs,
+        detailed_diff as "detailedDiff", has_detailed_diff as "hasDetailedDiff"
     }
+    pb::PropertyDiff { kind => change_kind, input_diff as "inputDiff" }
+    pb::CreateRequest { urn, properties, timeout, preview, name, r#type as "type" }
+    pb::CreateResponse { id, properties }
+    pb::ReadRequest { id, urn, properties, inputs, name, r#type as "type", timeout }
+    pb::ReadResponse { id, properties, inputs }
+    pb::UpdateRequest {
+        id, urn, olds, news, timeout, ignore_changes as "ignoreChanges", preview, old_inputs, name, r#type as "type"
+    }
+    pb::UpdateResponse { properties }
+    pb::DeleteRequest { id, urn, properties, timeout, old_inputs, name, r#type as "type" }
+    pb::ErrorResourceInitFailed { id, properties, reasons, inputs }
+}
 
-    fn number(self, name: &str, number: impl Into<f64>) -> Self {
-        let number = value::json::number(number.into()).filter(|number| number.as_f64() != Some(0.0));
-        self.put(name, number.map(Json::Number))
-    }
+/// Gives the format of each type of field. One that has its default value is omitted.
+macro_rules! fields {
+    ($($type:ty: |$value:ident| $format:expr;)*) => {$(
+        impl ToJson for $type {
+            fn to_json(&self) -> Json {
+                let $value = self;
+                if *self == <$type>::default() { Json::Null } else { json!($format) }
+            }
+        }
+    )*};
+}
 
-    fn strings(self, name: &str, strings: &[String]) -> Self {
-        self.put(name, (!strings.is_empty()).then(|| json!(strings)))
-    }
+fields! {
+    bool: |value| value;
+    i32: |value| value;
+    i64: |value| value;
+    f64: |value| value::json::number(*value);
+    String: |value| value;
+    Option<String>: |value| value.as_ref().map(String::to_json);
+    Vec<String>: |value| value;
+    HashMap<String, String>: |value| value;
+    Bytes: |value| hex::encode(value);
+    Field: |value| value.as_deref().map(structure);
+    Option<AutonamingOptions>: |value| value.as_ref().map(AutonamingOptions::to_json);
+    Vec<pb::CheckFailure>: |value| failures(value);
+    HashMap<String, pb::PropertyDiff>: |value| Json::from_iter(value.iter().map(|(path, diff)| (path, diff.to_json())));
+}
 
-    fn bytes(self, name: &str, bytes: &[u8]) -> Self {
-        self.text(name, &hex::encode(bytes))
+impl ToJson for pb::ParameterizeRequest {
+    fn to_json(&self) -> Json {
+        match &self.parameters {
+            Some(Parameters::Args(arguments)) => json!({"args": {"args": arguments.args}}),
+            Some(Parameters::Value(value)) => json!({"value": value.to_json()}),
+            None => json!({}),
+        }
     }
+}
 
-    fn structure(self, name: &str, field: &Field) -> Self {
-        self.put(name, field.as_ref().map(|bytes| structure(bytes)))
-    }
+/// The schema is too large to log.
+fn size(schema: &[u8]) -> Json {
+    format!("({} bytes)", schema.len()).into()
+}
 
-    fn put(mut self, name: &str, json: Option<Json>) -> Self {
-        self.0.extend(json.map(|json| (name.to_owned(), json)));
-        self
-    }
+fn missing_keys(keys: &[MissingKey]) -> Json {
+    keys.iter().map(|key| json!({"name": key.name, "description": key.description})).collect()
+}
 
-    fn done(self) -> Json {
-        Json::Object(self.0)
-    }
+fn naming_mode(mode: &i32) -> Json {
+    json!(Mode::try_from(*mode).ok().filter(|mode| *mode != Mode::Propose).map(|mode| mode.as_str_name()))
+}
+
+fn change_kind(kind: &i32) -> Json {
+    json!(Kind::try_from(*kind).ok().filter(|kind| *kind != Kind::Add).map(|kind| kind.as_str_name()))
+}
+
+fn changes(changes: &i32) -> Json {
+    DiffChanges::try_from(*changes).unwrap_or_default().as_str_name().into()
 }
 
 /// Formats a `Struct`. Undecodable bytes are omitted, because they may contain secrets.
@@ -78,10 +171,10 @@ fn enveloped(value: &Value) -> Json {
     }
 }
 
-fn failures(failures: &[pb::CheckFailure]) -> Option<Json> {
+fn failures(failures: &[pb::CheckFailure]) -> Vec<[&String; 2]> {
     let mut pairs: Vec<_> = failures.iter().map(|failure| [&failure.property, &failure.reason]).collect();
     pairs.sort();
-    (!pairs.is_empty()).then(|| json!(pairs))
+    pairs
 }
 
 impl ToJson for () {
