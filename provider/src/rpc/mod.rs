@@ -172,6 +172,8 @@ impl Provider {
 /// The version of the provider and of its package.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
+type Reply<T> = Result<tonic::Response<T>, Status>;
+
 /// An optional encoded `Struct` field of a request.
 type Field = Option<bytes::Bytes>;
 

@@ -19,10 +19,11 @@ impl Provider {
     /// the redaction of an error, with the secrets in `fields`.
     pub(super) async fn showing_retries<T>(
         &self,
-        urn: &str,
+        urn: String,
         fields: Vec<Field>,
         rpc: impl Future<Output = Result<T, Status>>,
     ) -> Result<T, Status> {
+        let urn = urn.as_str();
         let known = decode::urn(urn).ok().and_then(|urn| self.resource(urn.type_token()));
         let (run, own_urn) = (self.run(), urn.to_owned());
         let redact = move |message: String| {

@@ -33,7 +33,7 @@ pub(super) fn partial_failure(
 ) -> Status {
     let secrets = secrets(decoded(request));
     match failure {
-        Failure::Refused { code, message } => Status::new(self::code(code), secrets.hide(message)),
+        Failure::Refused { code, message } => Status::new(Code::from_i32(code as i32), secrets.hide(message)),
         Failure::InitFailed { id, state, inputs, message } => {
             let message = secrets.hide(message);
             let refresh_before_update = !state.is_current(&inputs) && !state.has_unfinished_update();
@@ -116,24 +116,6 @@ pub(super) fn all_secrets(fields: &[&Field]) -> Option<Secrets> {
     let maps: Result<Vec<_>, Status> =
         fields.iter().map(|field| decode::optional(field, decode::RECORDED, "malformed request")).collect();
     maps.ok().map(|maps| secrets(maps.into_iter().flatten()))
-}
-
-fn code(code: lifecycle::Code) -> Code {
-    match code {
-        lifecycle::Code::Unknown => Code::Unknown,
-        lifecycle::Code::InvalidArgument => Code::InvalidArgument,
-        lifecycle::Code::NotFound => Code::NotFound,
-        lifecycle::Code::AlreadyExists => Code::AlreadyExists,
-        lifecycle::Code::PermissionDenied => Code::PermissionDenied,
-        lifecycle::Code::ResourceExhausted => Code::ResourceExhausted,
-        lifecycle::Code::Aborted => Code::Aborted,
-        lifecycle::Code::FailedPrecondition => Code::FailedPrecondition,
-        lifecycle::Code::Unimplemented => Code::Unimplemented,
-        lifecycle::Code::Canceled => Code::Cancelled,
-        lifecycle::Code::DeadlineExceeded => Code::DeadlineExceeded,
-        lifecycle::Code::Unauthenticated => Code::Unauthenticated,
-        lifecycle::Code::Unavailable => Code::Unavailable,
-    }
 }
 
 pub(super) fn configuration(error: &ConfigError) -> Status {

@@ -6,35 +6,35 @@ use value::Map;
 
 use super::tags::{DefaultTags, TagRules};
 
-/// The gRPC status code of a refused request.
+/// The gRPC status code of a refused request, with its number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Code {
     /// The operation failed and may have had effects.
-    Unknown,
+    Unknown = 2,
     /// The request is invalid.
-    InvalidArgument,
+    InvalidArgument = 3,
     /// The resource, or something that the request refers to, does not exist.
-    NotFound,
+    NotFound = 5,
     /// A resource with this identifier exists.
-    AlreadyExists,
+    AlreadyExists = 6,
     /// The caller lacks an IAM permission.
-    PermissionDenied,
+    PermissionDenied = 7,
     /// The request was throttled or exceeded a quota.
-    ResourceExhausted,
+    ResourceExhausted = 8,
     /// The request was aborted, usually because of a concurrent operation or change.
-    Aborted,
+    Aborted = 10,
     /// A prerequisite, such as Configure, is missing.
-    FailedPrecondition,
+    FailedPrecondition = 9,
     /// The operation is not supported.
-    Unimplemented,
+    Unimplemented = 12,
     /// Canceled by the caller or a signal.
-    Canceled,
+    Canceled = 1,
     /// The deadline passed.
-    DeadlineExceeded,
+    DeadlineExceeded = 4,
     /// Credentials are missing or were rejected.
-    Unauthenticated,
+    Unauthenticated = 16,
     /// The endpoint is unreachable.
-    Unavailable,
+    Unavailable = 14,
 }
 
 /// The provider settings that affect the lifecycle.
