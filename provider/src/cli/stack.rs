@@ -103,7 +103,7 @@ impl Stack {
     }
 
     pub(super) fn guard_settings(&self) -> Option<StackSettings> {
-        StackSettings::read(&self.settings()?.own, &BTreeMap::new(), None, "").ok()
+        StackSettings::read(&self.settings()?.own, None, "").ok()
     }
 
     /// Formats the commands that a message prints for this stack.

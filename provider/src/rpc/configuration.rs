@@ -99,12 +99,12 @@ impl Provider {
     }
 
     fn implicit_region(&self, inputs: &Map) -> Option<String> {
-        let connection = Connection::read(inputs, &Default::default()).ok()?;
+        let connection = Connection::read(inputs).ok()?;
         identity::Resolver::load(&connection, &self.variables).implicit_region()
     }
 
     fn fallback_region(&self, inputs: &Map) -> Option<(String, String)> {
-        let connection = Connection::read(inputs, &Default::default()).ok()?;
+        let connection = Connection::read(inputs).ok()?;
         identity::Resolver::load(&connection, &self.variables).fallback_region()
     }
 

@@ -128,12 +128,10 @@ pub(super) fn configuration(error: &ConfigError) -> Status {
         ConfigError::ForbiddenAccount(_) | ConfigError::AccountNotAllowed(_) => Status::permission_denied(text),
         ConfigError::Shape { .. }
         | ConfigError::Integer { .. }
-        | ConfigError::Form { .. }
         | ConfigError::Boolean { .. }
         | ConfigError::Unknown { .. }
         | ConfigError::IncompleteKeys { .. }
-        | ConfigError::Tags { .. }
-        | ConfigError::AssumeRole { .. } => Status::invalid_argument(text),
+        | ConfigError::Parts { .. } => Status::invalid_argument(text),
     }
 }
 

@@ -22,7 +22,7 @@ impl AccountGuard {
                     let is_secret = reader.get(key).is_some_and(value::Value::contains_secret);
                     let shown = if is_secret { "[secret]" } else { entry };
                     let reason = format!("{shown:?} is not an account ID; write one ID of 12 digits per list entry");
-                    ConfigError::Form { key: format!("{key}[{index}]"), reason }
+                    ConfigError::Shape { key: format!("{key}[{index}]"), reason }
                 })
             };
             reader.strings(key)?.unwrap_or_default().iter().enumerate().map(parse).collect()

@@ -72,7 +72,7 @@ struct Session {
 
 impl Session {
     fn read(fields: &Reader<'_>, key: &'static str, default: Duration) -> Result<Self, ConfigError> {
-        let invalid = |reason| ConfigError::AssumeRole { key, reason };
+        let invalid = |reason| ConfigError::Parts { key, reason };
         let Some(role_arn) = fields.role_arn("roleArn", formats::role_arn)? else {
             return Err(invalid("roleArn is missing; set it to the ARN of the role to assume".to_owned()));
         };
@@ -107,11 +107,11 @@ impl AssumeRole {
             (roles, chain) if roles.is_empty() => ("assumeRoles", chain),
             _ => {
                 let reason = "conflicts with assumeRole; list all roles in assumeRoles".to_owned();
-                return Err(ConfigError::AssumeRole { key: "assumeRoles", reason });
+                return Err(ConfigError::Parts { key: "assumeRoles", reason });
             }
         };
         if roles.len() > MAX_ROLES {
-            return Err(ConfigError::AssumeRole { key, reason: format!("a chain can have at most {MAX_ROLES} roles") });
+            return Err(ConfigError::Parts { key, reason: format!("a chain can have at most {MAX_ROLES} roles") });
         }
         roles.iter().map(|object| Self::read_one(&Reader::nested(object, key), key)).collect()
     }
@@ -151,7 +151,7 @@ impl WebIdentity {
             (None, Some(path)) => WebToken::File(expand(&path)),
             _ => {
                 let reason = "set exactly one of webIdentityToken and webIdentityTokenFile".to_owned();
-                return Err(ConfigError::AssumeRole { key: Self::KEY, reason });
+                return Err(ConfigError::Parts { key: Self::KEY, reason });
             }
         };
         Ok(Some(Self { role_arn, session_name, duration, policy, policy_arns, token }))

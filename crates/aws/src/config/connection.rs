@@ -1,11 +1,9 @@
 //! Settings that apply to the connection whatever the source of credentials is.
 
-use std::collections::BTreeMap;
-
 use value::Map;
 
 use super::ConfigError;
-use super::parse::{Reader, merge};
+use super::parse::Reader;
 
 /// The profile, the credentials file, certificate verification and S3 addressing.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -21,10 +19,8 @@ pub struct Connection {
 }
 
 impl Connection {
-    /// Reads the settings from the same sources as [`super::read`].
-    pub fn read(args: &Map, variables: &BTreeMap<String, String>) -> Result<Self, ConfigError> {
-        let values = merge(args, variables);
-        let reader = Reader::new(&values);
+    pub fn read(values: &Map) -> Result<Self, ConfigError> {
+        let reader = Reader::new(values);
         Ok(Self {
             profile: reader.text("profile")?,
             credentials_file: reader.text("sharedCredentialsFile")?,

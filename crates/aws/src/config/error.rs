@@ -11,7 +11,7 @@ pub enum ConfigError {
         /// What the environment and the profile lack.
         cause: String,
     },
-    /// Invalid JSON, a value of the wrong type, or an invalid endpoint or static key.
+    /// Invalid JSON, or a value of the wrong type or format.
     #[error("invalid config value for '{key}': {reason}")]
     Shape {
         /// The path of the setting.
@@ -27,14 +27,6 @@ pub enum ConfigError {
         /// The configured value.
         text: String,
         /// The violated constraint.
-        reason: String,
-    },
-    /// A string in the wrong format.
-    #[error("invalid config value for '{key}': {reason}")]
-    Form {
-        /// The path of the setting.
-        key: String,
-        /// The problem and the expected format.
         reason: String,
     },
     /// An invalid boolean.
@@ -62,17 +54,9 @@ pub enum ConfigError {
         /// The absent key.
         missing: &'static str,
     },
-    /// The settings of a role to assume are incomplete, conflicting or out of range.
+    /// The parts of a role to assume or of a setting for tags are incomplete, conflicting or out of range.
     #[error("{key}: {reason}")]
-    AssumeRole {
-        /// The key.
-        key: &'static str,
-        /// The problem.
-        reason: String,
-    },
-    /// Invalid `defaultTags` or `ignoreTags`.
-    #[error("{key}: {reason}")]
-    Tags {
+    Parts {
         /// The key.
         key: &'static str,
         /// The problem.

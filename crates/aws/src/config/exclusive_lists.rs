@@ -30,7 +30,7 @@ fn unknown(index: usize, name: &str) -> ConfigError {
         Some(closest) => format!("did you mean {closest}?"),
         None => format!("use one of {}", types.join(", ")),
     };
-    ConfigError::Form {
+    ConfigError::Shape {
         key: format!("{KEY}[{index}]"),
         reason: format!("not a resource type with a list that other resources add to; {next_step}"),
     }

@@ -1,7 +1,5 @@
 //! Parses `ignoreRules`.
 
-use std::collections::BTreeMap;
-
 use lifecycle::change::KEPT_VALUE_RULE;
 use lifecycle::inputs::UNREADABLE_RULE;
 use value::{Map, Urn};
@@ -26,9 +24,8 @@ struct Entry {
 }
 
 impl IgnoredRules {
-    /// Reads the arguments of Configure; see [`super::read`].
-    pub(crate) fn read(args: &Map, variables: &BTreeMap<String, String>) -> Result<Self, ConfigError> {
-        let entries = parse::Reader::new(&parse::merge(args, variables)).strings(KEY)?.unwrap_or_default();
+    pub(crate) fn read(values: &Map) -> Result<Self, ConfigError> {
+        let entries = parse::Reader::new(values).strings(KEY)?.unwrap_or_default();
         let entry = |text: &String| match text.split_once(':') {
             Some((rule, resource)) => {
                 Entry { rule: rule.trim().to_owned(), resource: Some(resource.trim().to_owned()) }

@@ -158,8 +158,8 @@ pub fn read(
             strict: reader.boolean("strictValidation")?.unwrap_or(false),
             verify_deletes: reader.boolean("verifyDeletes")?.unwrap_or(false),
         },
-        connection: Connection::read(args, variables)?,
-        stack: StackSettings::read(args, variables, provider, &environment(inherit::VARIABLE).unwrap_or_default())?,
+        connection: Connection::read(&values)?,
+        stack: StackSettings::read(&values, provider, &environment(inherit::VARIABLE).unwrap_or_default())?,
     })
 }
 

@@ -96,7 +96,7 @@ impl<'a> Reader<'a> {
         };
         validate(&arn).map_err(|reason| {
             let shown = if self.is_secret(key) { "the secret value".to_owned() } else { format!("{arn:?}") };
-            ConfigError::Form { key: self.path(key), reason: format!("{shown} {reason}") }
+            ConfigError::Shape { key: self.path(key), reason: format!("{shown} {reason}") }
         })?;
         Ok(Some(arn))
     }

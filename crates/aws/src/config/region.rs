@@ -17,7 +17,7 @@ const DIRECTIONS: [&str; 9] =
 pub(crate) fn validate(name: &str) -> Result<(), ConfigError> {
     match problem(name) {
         Some(reason) if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.')) => {
-            Err(ConfigError::Form { key: "region".to_owned(), reason })
+            Err(ConfigError::Shape { key: "region".to_owned(), reason })
         }
         _ => Ok(()),
     }

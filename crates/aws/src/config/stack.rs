@@ -28,32 +28,26 @@ pub struct StackSettings {
 }
 
 impl StackSettings {
-    /// Reads the arguments of Configure; see [`super::read`]. `stack_json` is [`inherit::VARIABLE`].
+    /// Reads a provider's inputs. `stack_json` is [`inherit::VARIABLE`].
     ///
     /// The stack's config is newer than a provider's inputs, which a destroy takes from the state.
-    pub fn read(
-        args: &Map,
-        variables: &BTreeMap<String, String>,
-        urn: Option<&Urn>,
-        stack_json: &str,
-    ) -> Result<Self, ConfigError> {
-        let values = parse::merge(args, variables);
-        let (own, run) = (Protection::read(&values)?, Protection::of_run(stack_json)?);
+    pub fn read(values: &Map, urn: Option<&Urn>, stack_json: &str) -> Result<Self, ConfigError> {
+        let (own, run) = (Protection::read(values)?, Protection::of_run(stack_json)?);
         let is_default = urn.and_then(inherit::default_provider_package) == Some("aws-native");
         let (in_code, deployed) =
-            if is_default { (Protection::default(), own) } else { (own, Protection::stored_in(&values)?) };
+            if is_default { (Protection::default(), own) } else { (own, Protection::stored_in(values)?) };
         let follows_stack = in_code.flag.is_none();
         let config = protection::stack_config(stack_json);
-        let consents = [protection::consents(&values)?, protection::consents(&config)?];
+        let consents = [protection::consents(values)?, protection::consents(&config)?];
         let of_stack = if follows_stack { run.or_deployed(deployed) } else { Protection::default() };
         Ok(Self {
-            is_region_secret: parse::Reader::new(&values).is_secret("region"),
-            is_profile_secret: parse::Reader::new(&values).is_secret("profile"),
-            ignored_rules: IgnoredRules::read(args, variables)?,
+            is_region_secret: parse::Reader::new(values).is_secret("region"),
+            is_profile_secret: parse::Reader::new(values).is_secret("profile"),
+            ignored_rules: IgnoredRules::read(values)?,
             protects_data: in_code.flag.or(of_stack.flag),
             follows_stack,
             consents: consents.into_iter().flatten().collect(),
-            unlisted_items: unlisted_items::read(&config)?.into_iter().chain(unlisted_items::read(&values)?).collect(),
+            unlisted_items: unlisted_items::read(&config)?.into_iter().chain(unlisted_items::read(values)?).collect(),
             allowed_losses: in_code.into_exemptions().chain(of_stack.into_exemptions()).collect(),
         })
     }
@@ -144,7 +138,7 @@ mod tests {
             let urn = |token, name| Urn::new("dev", "test", None, token, name).unwrap();
             let args = value::json::from_json(own).as_object().cloned().unwrap();
             let provider_urn = urn("pulumi:providers:aws-native", provider);
-            let settings = StackSettings::read(&args, &BTreeMap::new(), Some(&provider_urn), &config.to_string());
+            let settings = StackSettings::read(&args, Some(&provider_urn), &config.to_string());
             let settings = settings.unwrap();
             let is_protected =
                 settings.protects_data == Some(true) && !settings.exempts(&urn("aws-native:dynamodb:Table", "orders"));

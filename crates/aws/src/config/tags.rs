@@ -20,11 +20,11 @@ pub(super) fn defaults(reader: &Reader<'_>) -> Result<DefaultTags, ConfigError> 
     let mut defaults = DefaultTags::new();
     for key in tags.keys() {
         if key.is_empty() {
-            return Err(ConfigError::Tags { key: "defaultTags", reason: "a tag key is empty".to_owned() });
+            return Err(ConfigError::Parts { key: "defaultTags", reason: "a tag key is empty".to_owned() });
         }
         if is_managed_tag(key) {
             let reason = format!("{key}: the aws: prefix is reserved; rename or remove this tag");
-            return Err(ConfigError::Tags { key: "defaultTags", reason });
+            return Err(ConfigError::Parts { key: "defaultTags", reason });
         }
     }
     for (key, text) in string_map {
@@ -43,18 +43,18 @@ pub(super) fn ignored(reader: &Reader<'_>) -> Result<TagRules, ConfigError> {
         |name: &str| keys::properties("ignoreTags").iter().any(|it| name == *it || keys::is_snake_case_of(name, it));
     if let Some((name, property)) = keys::shadowed("ignoreTags", &object).next() {
         let reason = format!("{name:?} and {property:?} are the same property; merge them");
-        return Err(ConfigError::Tags { key: "ignoreTags", reason });
+        return Err(ConfigError::Parts { key: "ignoreTags", reason });
     }
     if let Some(unknown) = object.keys().find(|name| !is_known(name)) {
         let reason = format!("unknown property {unknown:?}; expected keys or keyPrefixes");
-        return Err(ConfigError::Tags { key: "ignoreTags", reason });
+        return Err(ConfigError::Parts { key: "ignoreTags", reason });
     }
     let fields = Reader::nested(&object, "ignoreTags");
     let keys = fields.strings("keys")?.unwrap_or_default();
     let prefixes = fields.strings("keyPrefixes")?.unwrap_or_default();
     if prefixes.iter().any(String::is_empty) {
         let reason = "an empty key prefix would match every tag; remove it".to_owned();
-        return Err(ConfigError::Tags { key: "ignoreTags", reason });
+        return Err(ConfigError::Parts { key: "ignoreTags", reason });
     }
     Ok(TagRules::new(keys, prefixes))
 }

@@ -16,7 +16,7 @@ pub(super) fn read(values: &Map) -> Result<BTreeMap<String, bool>, ConfigError> 
     let stays = |(key, answer): (String, String)| match answer.trim().to_lowercase().as_str() {
         "keep" => Ok((key, true)),
         "remove" => Ok((key, false)),
-        _ => Err(ConfigError::Form {
+        _ => Err(ConfigError::Shape {
             key: format!("{UNLISTED_ITEMS}.{key}"),
             reason: "expected keep or remove".to_owned(),
         }),

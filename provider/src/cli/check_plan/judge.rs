@@ -217,7 +217,7 @@ impl<'a> Judge<'a> {
             None => Map::new(),
         };
         inputs.retain(|key, value| protection::KEYS.contains(&key.as_str()) && !value.any(&Value::is_secret));
-        let settings = StackSettings::read(&inputs, &BTreeMap::new(), urn.as_ref(), &self.config);
+        let settings = StackSettings::read(&inputs, urn.as_ref(), &self.config);
         settings.context("the settings of the data guard are invalid")
     }
 }
