@@ -90,7 +90,7 @@ impl Inventory {
     /// Returns AWS's error after the SDK's retries.
     pub async fn read(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
         self.limiter.acquire(rate_limit::READ).await;
-        self.api.describe(type_name, identifier).await
+        self.api.get(type_name, identifier).await
     }
 
     /// Calls an operation of the service with this IAM prefix, and returns the body of the response.

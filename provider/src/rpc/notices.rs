@@ -1,9 +1,8 @@
 //! Forwards the messages of the AWS clients to the engine.
 
-use std::pin::Pin;
-
 use aws::cloud_control::notices::{NoticeKind, Notices};
 use aws::cloud_control::{retry, tap};
+use futures_util::future::BoxFuture;
 use lifecycle::cloud::Event;
 use lifecycle::diagnostics::Secrets;
 use lifecycle::model::Object;
@@ -54,20 +53,16 @@ pub(super) struct EngineNotices {
 }
 
 impl Notices for EngineNotices {
-    fn show<'a>(
-        &'a self,
-        kind: NoticeKind,
-        urn: &'a str,
-        text: &'a str,
-    ) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>> {
+    fn show<'a>(&'a self, kind: NoticeKind, urn: &'a str, text: &'a str) -> BoxFuture<'a, ()> {
         let text = self.secrets.hide(match kind {
-            NoticeKind::Warning => subject::named(urn, text),
+            NoticeKind::Info | NoticeKind::Warning => subject::named(urn, text),
             NoticeKind::Status | NoticeKind::Debug => text.to_owned(),
         });
         match kind {
             NoticeKind::Status => tap::record_message("info status", &text),
             // Not captured: the RPC log already has the request that this message describes.
             NoticeKind::Debug => {}
+            NoticeKind::Info => tap::record_message("info", &text),
             NoticeKind::Warning => tap::record_message("warning", &text),
         }
         if matches!(kind, NoticeKind::Warning) && self.logs_warnings {
@@ -77,15 +72,10 @@ impl Notices for EngineNotices {
             match kind {
                 NoticeKind::Status => self.engine.status(urn, &text).await,
                 NoticeKind::Debug => self.engine.debug(urn, &text).await,
+                NoticeKind::Info => self.engine.info(urn, &text).await,
                 NoticeKind::Warning => self.engine.warning(urn, &text).await,
             }
         })
-    }
-
-    fn inform<'a>(&'a self, urn: &'a str, text: &'a str) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>> {
-        let text = self.secrets.hide(subject::named(urn, text));
-        tap::record_message("info", &text);
-        Box::pin(async move { self.engine.info(urn, &text).await })
     }
 
     fn observed(&self, urn: &str, event: &Event) {

@@ -168,25 +168,16 @@ pub trait Api: Send + Sync {
     /// The poll failed. The operation is unaffected.
     fn status(&self, request_token: &str) -> impl Future<Output = Result<Event, RequestError>> + Send;
 
-    /// Calls GetResource and returns the model as JSON.
+    /// Calls GetResource. Returns the primary identifier if the response has one, and the model as JSON.
     ///
     /// # Errors
     ///
     /// The read failed, or the resource does not exist ([`RequestError::is_gone`]).
-    fn get(&self, type_name: &str, identifier: &str) -> impl Future<Output = Result<String, RequestError>> + Send;
-
-    /// Like [`Self::get`], and also returns the primary identifier if the response has one.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::get`].
-    fn describe(
+    fn get(
         &self,
         type_name: &str,
         identifier: &str,
-    ) -> impl Future<Output = Result<(Option<String>, String), RequestError>> + Send {
-        async move { Ok((None, self.get(type_name, identifier).await?)) }
-    }
+    ) -> impl Future<Output = Result<(Option<String>, String), RequestError>> + Send;
 
     /// Lists up to a few hundred requests in progress. The call only helps to resolve conflicts and is not retried.
     ///

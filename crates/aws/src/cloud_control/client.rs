@@ -264,7 +264,7 @@ impl<A: Api> CloudControl for Client<A> {
     }
 
     async fn inform(&self, urn: &str, message: &str) {
-        self.cancellation.run_until_cancelled(self.notices.inform(urn, message)).await;
+        self.cancellation.run_until_cancelled(self.notices.show(NoticeKind::Info, urn, message)).await;
     }
 
     async fn debug(&self, urn: &str, message: &str) {

@@ -1,9 +1,9 @@
 //! Progress messages and warnings for the engine's display.
 
 use std::collections::HashSet;
-use std::pin::Pin;
 use std::sync::{Mutex, PoisonError};
 
+use futures_util::future::BoxFuture;
 use lifecycle::cloud::Event;
 
 /// The severity of a message.
@@ -11,6 +11,8 @@ use lifecycle::cloud::Event;
 pub enum NoticeKind {
     /// An ephemeral status line.
     Status,
+    /// Information that stays in the output.
+    Info,
     /// A warning.
     Warning,
     /// Shown only with `--debug`.
@@ -32,17 +34,7 @@ impl Once {
 /// Shows messages on a resource in the engine's display.
 pub trait Notices: Send + Sync {
     /// Shows `text` on the resource `urn`; never fails, and does nothing without an engine.
-    fn show<'a>(
-        &'a self,
-        kind: NoticeKind,
-        urn: &'a str,
-        text: &'a str,
-    ) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>>;
-
-    /// Like [`Self::show`], for information that stays in the output.
-    fn inform<'a>(&'a self, _urn: &'a str, _text: &'a str) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>> {
-        Box::pin(std::future::ready(()))
-    }
+    fn show<'a>(&'a self, kind: NoticeKind, urn: &'a str, text: &'a str) -> BoxFuture<'a, ()>;
 
     /// Receives the progress events of an operation's own requests, so that interrupted operations can be reported.
     fn observed(&self, _urn: &str, _event: &Event) {}

@@ -27,7 +27,7 @@ impl<A: Api> Client<A> {
     ///
     /// Every read goes through here, so that the model of another resource always counts as NotFound.
     pub(super) async fn get(&self, type_name: &str, identifier: &str) -> Result<Result<Created, String>, RequestError> {
-        let (primary, text) = self.api.describe(type_name, identifier).await?;
+        let (primary, text) = self.api.get(type_name, identifier).await?;
         let model = model::parse(&text);
         let mut primary = primary.unwrap_or_else(|| identifier.to_owned());
         if let (Ok(model), Some(resource)) = (&model, (self.types)(type_name)) {

@@ -3,11 +3,10 @@
 use std::error::Error as StdError;
 
 use aws_smithy_runtime_api::client::http::{
-    HttpClient, HttpConnector, HttpConnectorFuture, HttpConnectorSettings, SharedHttpClient, SharedHttpConnector,
+    HttpClient as _, HttpConnector, HttpConnectorFuture, SharedHttpClient, SharedHttpConnector, http_client_fn,
 };
 use aws_smithy_runtime_api::client::orchestrator::{HttpRequest, HttpResponse};
 use aws_smithy_runtime_api::client::result::ConnectorError;
-use aws_smithy_runtime_api::client::runtime_components::RuntimeComponents;
 use aws_smithy_types::body::SdkBody;
 use aws_smithy_types::byte_stream::ByteStream;
 use cfn::json::depth;
@@ -53,16 +52,9 @@ fn endpoint(uri: &str) -> String {
 
 /// Wraps `inner` so that every response is checked before the SDK parses it.
 pub(crate) fn guarded(inner: SharedHttpClient) -> SharedHttpClient {
-    SharedHttpClient::new(Guarded(inner))
-}
-
-#[derive(Debug)]
-struct Guarded(SharedHttpClient);
-
-impl HttpClient for Guarded {
-    fn http_connector(&self, settings: &HttpConnectorSettings, components: &RuntimeComponents) -> SharedHttpConnector {
-        SharedHttpConnector::new(GuardedConnector(self.0.http_connector(settings, components)))
-    }
+    http_client_fn(move |settings, components| {
+        SharedHttpConnector::new(GuardedConnector(inner.http_connector(settings, components)))
+    })
 }
 
 #[derive(Debug)]

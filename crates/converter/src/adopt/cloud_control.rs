@@ -148,7 +148,7 @@ async fn search(
 }
 
 async fn read(client: &Client, resource: Resource, identifier: &str) -> Result<Created, Miss> {
-    let response = client.api.describe(resource.cfn_type(), identifier).await;
+    let response = client.api.get(resource.cfn_type(), identifier).await;
     let (primary, properties) = response.map_err(|error| read_miss(resource, &error))?;
     match serde_json::from_str(&properties) {
         Ok(model) => Ok(Created { identifier: primary.unwrap_or_else(|| identifier.to_owned()), model }),

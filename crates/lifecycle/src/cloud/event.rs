@@ -5,9 +5,10 @@ use std::time::Duration;
 use super::codes::Conflict;
 
 /// The state of an asynchronous operation.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub enum Status {
     /// Accepted, handler not started.
+    #[default]
     Pending,
     /// Handler running.
     InProgress,
@@ -52,7 +53,7 @@ impl Status {
 }
 
 /// A progress event.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct Event {
     /// The operation's status.
     pub status: Status,
@@ -79,18 +80,7 @@ pub struct Event {
 impl Event {
     /// Creates an event with only a status.
     pub fn new(status: Status) -> Self {
-        Self {
-            status,
-            request_token: None,
-            identifier: None,
-            code: None,
-            message: None,
-            retry_after: None,
-            hooks: Vec::new(),
-            type_name: None,
-            operation: None,
-            request_id: None,
-        }
+        Self { status, ..Self::default() }
     }
 
     /// Whether the request failed because the resource already existed.

@@ -101,10 +101,10 @@ impl Api for Service {
         Ok(event)
     }
 
-    async fn get(&self, _: &str, identifier: &str) -> Result<String, RequestError> {
+    async fn get(&self, _: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
         sleep(LATENCY * 2).await;
         assert!(self.resources().iter().any(|resource| resource == identifier));
-        Ok("{}".to_owned())
+        Ok("{}".to_owned()).map(|model| (None, model))
     }
 
     async fn requests(&self) -> Result<Vec<Event>, RequestError> {

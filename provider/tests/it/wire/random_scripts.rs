@@ -141,13 +141,14 @@ impl Api for RandomService {
         if self.below(5) == 0 { Err(self.error("GetResourceRequestStatus")) } else { Ok(self.event()) }
     }
 
-    async fn get(&self, _: &str, _: &str) -> Result<String, RequestError> {
+    async fn get(&self, _: &str, _: &str) -> Result<(Option<String>, String), RequestError> {
         self.delay().await;
         match self.below(5) {
             0 => Err(self.error("GetResource")),
             1 => Ok("no model".to_owned()),
             _ => Ok(r#"{"Name":"q"}"#.to_owned()),
         }
+        .map(|model| (None, model))
     }
 
     async fn requests(&self) -> Result<Vec<Event>, RequestError> {

@@ -208,8 +208,8 @@ impl Api for Script {
         self.next("status", "GetResourceRequestStatus").await.map(|response| event(&response))
     }
 
-    async fn get(&self, _: &str, _: &str) -> Result<String, RequestError> {
-        self.next("get", "GetResource").await
+    async fn get(&self, _: &str, _: &str) -> Result<(Option<String>, String), RequestError> {
+        self.next("get", "GetResource").await.map(|model| (None, model))
     }
 
     async fn requests(&self) -> Result<Vec<Event>, RequestError> {

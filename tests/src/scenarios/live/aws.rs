@@ -72,7 +72,7 @@ impl Aws {
 
     /// Returns `None` if the resource does not exist.
     pub fn get(&self, resource: Resource, id: &str) -> Result<Option<Json>> {
-        match self.runtime.block_on(self.api.get(resource.cfn_type(), id)) {
+        match self.runtime.block_on(self.api.get(resource.cfn_type(), id)).map(|(_, model)| model) {
             Ok(model) => Ok(Some(model.parse()?)),
             Err(error) if error.is_gone() => Ok(None),
             Err(error) => Err(describe(error)),
@@ -81,7 +81,7 @@ impl Aws {
 
     /// The identifier that a read by `id` returns.
     pub fn identifier(&self, resource: Resource, id: &str) -> Result<Option<String>> {
-        Ok(self.runtime.block_on(self.api.describe(resource.cfn_type(), id)).map_err(describe)?.0)
+        Ok(self.runtime.block_on(self.api.get(resource.cfn_type(), id)).map_err(describe)?.0)
     }
 
     /// Whether the region has the type. AWS is called only for a region that the package does not know.

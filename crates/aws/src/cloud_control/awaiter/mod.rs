@@ -60,7 +60,7 @@ impl End {
 }
 
 /// The state of one wait.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Awaiter {
     last: Event,
     /// The number of successful polls.
@@ -86,19 +86,7 @@ pub(crate) struct Awaiter {
 impl Awaiter {
     /// Starts from the first known event of the request.
     pub(crate) fn new(first: Event) -> Self {
-        let named_running = named_running(&first);
-        Self {
-            last: first,
-            polls: 0,
-            max_first_delay: Duration::MAX,
-            failures: 0,
-            invalid_polls: 0,
-            failing_for: Duration::ZERO,
-            hooks_known: false,
-            named_running,
-            superseded: Vec::new(),
-            lost: None,
-        }
+        Self { named_running: named_running(&first), last: first, max_first_delay: Duration::MAX, ..Self::default() }
     }
 
     /// Starts from the response to a submission that took `round_trip`.

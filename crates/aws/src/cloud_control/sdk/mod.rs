@@ -63,49 +63,41 @@ impl SdkApi {
     }
 }
 
+/// Sends a request with these fields through its [`Prepared`], which needs them for both of the SDK's builders.
+macro_rules! send {
+    ($prepared:expr, $input:ident, $fluent:expr, $($field:ident($value:expr)),*) => {
+        $prepared.send($input::builder()$(.$field($value))*.build(), |prepared| {
+            $fluent$(.$field($value))*.customize().interceptor(prepared).send()
+        })
+    };
+}
+
 impl Api for SdkApi {
     async fn submit(&self, type_name: &str, mutation: Mutation<'_>, token: &str) -> Result<Event, RequestError> {
-        let call = mutation.call();
-        let client = &self.client;
-        let role = || self.role_arn.clone();
-
+        let (call, client, role) = (mutation.call(), &self.client, &self.role_arn);
+        macro_rules! submit {
+            ($($arguments:tt)*) => {
+                send!($($arguments)*, type_name(type_name), client_token(token), set_role_arn(role.clone()))
+                    .await
+                    .map(|response| (request_id_of(&response), response.progress_event))
+                    .map_err(|error| FailedCall::new(call, error))
+            };
+        }
         let response = match mutation {
             Mutation::Create { desired } => {
-                let request = CreateResourceInput::builder().type_name(type_name).desired_state(desired);
-                let request = request.client_token(token).set_role_arn(role());
-                let set_up = |prepared| {
-                    let request = client.create_resource().type_name(type_name).desired_state(desired);
-                    request.client_token(token).set_role_arn(role()).customize().interceptor(prepared).send()
-                };
-                let response =
-                    self.create.send(request.build(), set_up).await.map_err(|error| FailedCall::new(call, error));
-                response.map(|response| (request_id_of(&response), response.progress_event))
+                submit!(self.create, CreateResourceInput, client.create_resource(), desired_state(desired))
             }
-            Mutation::Update { identifier, patch } => {
-                let request = UpdateResourceInput::builder().type_name(type_name).identifier(identifier);
-                let request = request.patch_document(patch).client_token(token).set_role_arn(role());
-                let set_up = |prepared| {
-                    let request =
-                        client.update_resource().type_name(type_name).identifier(identifier).patch_document(patch);
-                    request.client_token(token).set_role_arn(role()).customize().interceptor(prepared).send()
-                };
-                let response =
-                    self.update.send(request.build(), set_up).await.map_err(|error| FailedCall::new(call, error));
-                response.map(|response| (request_id_of(&response), response.progress_event))
-            }
-            Mutation::Delete { identifier } => {
-                let request = DeleteResourceInput::builder().type_name(type_name).identifier(identifier);
-                let request = request.client_token(token).set_role_arn(role());
-                let set_up = |prepared| {
-                    let request = client.delete_resource().type_name(type_name).identifier(identifier);
-                    request.client_token(token).set_role_arn(role()).customize().interceptor(prepared).send()
-                };
-                let response =
-                    self.delete.send(request.build(), set_up).await.map_err(|error| FailedCall::new(call, error));
-                response.map(|response| (request_id_of(&response), response.progress_event))
+            Mutation::Update { identifier: id, patch } => submit!(
+                self.update,
+                UpdateResourceInput,
+                client.update_resource(),
+                identifier(id),
+                patch_document(patch)
+            ),
+            Mutation::Delete { identifier: id } => {
+                submit!(self.delete, DeleteResourceInput, client.delete_resource(), identifier(id))
             }
         };
-
         match response {
             Ok((request_id, event)) => event_of(call, event.map(with_default_status), None, request_id),
             Err(failed) => failed.event(true),
@@ -114,12 +106,14 @@ impl Api for SdkApi {
 
     async fn status(&self, request_token: &str) -> Result<Event, RequestError> {
         const CALL: &str = "GetResourceRequestStatus";
-        let request = GetResourceRequestStatusInput::builder().request_token(request_token);
-        let set_up = |prepared| {
-            let request = self.client.get_resource_request_status().request_token(request_token);
-            request.customize().interceptor(prepared).send()
-        };
-        match self.status.send(request.build(), set_up).await.map_err(|error| FailedCall::new(CALL, error)) {
+        let (client, token) = (&self.client, request_token);
+        let sent = send!(
+            self.status,
+            GetResourceRequestStatusInput,
+            client.get_resource_request_status(),
+            request_token(token)
+        );
+        match sent.await.map_err(|error| FailedCall::new(CALL, error)) {
             Ok(response) => {
                 let request_id = request_id_of(&response);
                 event_of(CALL, response.progress_event, response.hooks_progress_event, request_id)
@@ -128,19 +122,17 @@ impl Api for SdkApi {
         }
     }
 
-    async fn get(&self, type_name: &str, identifier: &str) -> Result<String, RequestError> {
-        self.describe(type_name, identifier).await.map(|(_, properties)| properties)
-    }
-
-    async fn describe(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
+    async fn get(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
         const CALL: &str = "GetResource";
-        let request = GetResourceInput::builder().type_name(type_name).identifier(identifier);
-        let request = request.set_role_arn(self.role_arn.clone());
-        let set_up = |prepared| {
-            let request = self.client.get_resource().type_name(type_name).identifier(identifier);
-            request.set_role_arn(self.role_arn.clone()).customize().interceptor(prepared).send()
-        };
-        let response = self.read.send(request.build(), set_up).await.map_err(|error| request_error(CALL, error))?;
+        let sent = send!(
+            self.read,
+            GetResourceInput,
+            self.client.get_resource(),
+            type_name(type_name),
+            identifier(identifier),
+            set_role_arn(self.role_arn.clone())
+        );
+        let response = sent.await.map_err(|error| request_error(CALL, error))?;
         let description =
             response.resource_description.ok_or_else(|| malformed(CALL, "received no ResourceDescription"))?;
         let properties = description.properties.ok_or_else(|| malformed(CALL, "received nil properties"))?;

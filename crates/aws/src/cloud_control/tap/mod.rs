@@ -59,36 +59,27 @@ pub(crate) fn record_secrets(secrets: &Secrets) {
     let _ = OBSERVED.try_with(|observed| observed.with(|seen| seen.secrets.extend(secrets.strings().cloned())));
 }
 
-/// A captured call that awaits its response.
-struct Call {
-    observed: Observed,
-    index: usize,
-}
-
-/// Captures a call, if capturing is active.
-fn call(fields: impl FnOnce() -> Json) -> Option<Call> {
-    OBSERVED
-        .try_with(|observed| {
-            let index = observed.with(|seen| {
-                seen.calls.push(fields());
-                seen.calls.len() - 1
-            });
-            Call { observed: observed.clone(), index }
-        })
-        .ok()
-}
+/// The place of a captured call that awaits its response, if capturing is active.
+struct Call(Option<(Observed, usize)>);
 
 impl Call {
-    fn finish<T>(self, response: &Result<T, RequestError>, to_json: impl FnOnce(&T) -> Json) {
-        let (name, json) = match response {
-            Ok(response) => ("answer", to_json(response)),
-            Err(error) => ("error", error_json(error)),
+    fn begin(fields: impl FnOnce() -> Json) -> Self {
+        let push = |seen: &mut Seen| {
+            seen.calls.push(fields());
+            seen.calls.len() - 1
         };
-        self.observed.with(|seen| {
-            if let Some(Json::Object(fields)) = seen.calls.get_mut(self.index) {
-                fields.insert(name.to_owned(), json);
-            }
-        });
+        Self(OBSERVED.try_with(|observed| (observed.clone(), observed.with(push))).ok())
+    }
+
+    fn finish<T>(self, response: Result<T, RequestError>, to_json: impl FnOnce(&T) -> Json) -> Result<T, RequestError> {
+        if let Some((observed, index)) = self.0 {
+            let (name, json) = match &response {
+                Ok(response) => ("answer", to_json(response)),
+                Err(error) => ("error", error_json(error)),
+            };
+            observed.with(|seen| seen.calls.get_mut(index).map(|call| call[name] = json));
+        }
+        response
     }
 }
 
@@ -98,7 +89,7 @@ pub struct Tapped<A>(pub A);
 
 impl<A: Api> Api for Tapped<A> {
     async fn submit(&self, type_name: &str, mutation: Mutation<'_>, token: &str) -> Result<Event, RequestError> {
-        let call = call(|| {
+        let call = Call::begin(|| {
             let mut call = json!({"op": mutation.call(), "TypeName": type_name, "ClientToken": token});
             if let Some(identifier) = mutation.identifier() {
                 call["Identifier"] = json!(identifier);
@@ -110,25 +101,16 @@ impl<A: Api> Api for Tapped<A> {
             }
             call
         });
-        let response = self.0.submit(type_name, mutation, token).await;
-        call.into_iter().for_each(|call| call.finish(&response, event_json));
-        response
+        call.finish(self.0.submit(type_name, mutation, token).await, event_json)
     }
 
     async fn status(&self, request_token: &str) -> Result<Event, RequestError> {
-        let call = call(|| json!({"op": "GetResourceRequestStatus", "RequestToken": request_token}));
-        let response = self.0.status(request_token).await;
-        call.into_iter().for_each(|call| call.finish(&response, event_json));
-        response
+        let call = Call::begin(|| json!({"op": "GetResourceRequestStatus", "RequestToken": request_token}));
+        call.finish(self.0.status(request_token).await, event_json)
     }
 
-    async fn get(&self, type_name: &str, identifier: &str) -> Result<String, RequestError> {
-        self.describe(type_name, identifier).await.map(|(_, properties)| properties)
-    }
-
-    async fn describe(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
-        let call = call(|| json!({"op": "GetResource", "TypeName": type_name, "Identifier": identifier}));
-        let response = self.0.describe(type_name, identifier).await;
+    async fn get(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
+        let call = Call::begin(|| json!({"op": "GetResource", "TypeName": type_name, "Identifier": identifier}));
         let to_json = |(primary, text): &(Option<String>, String)| {
             let mut description = json!({"Properties": document(text)});
             if let Some(primary) = primary.as_deref().filter(|primary| *primary != identifier) {
@@ -136,26 +118,21 @@ impl<A: Api> Api for Tapped<A> {
             }
             json!({"ResourceDescription": description})
         };
-        call.into_iter().for_each(|call| call.finish(&response, to_json));
-        response
+        call.finish(self.0.get(type_name, identifier).await, to_json)
     }
 
     async fn requests(&self) -> Result<Vec<Event>, RequestError> {
-        let call = call(|| json!({"op": "ListResourceRequests"}));
-        let response = self.0.requests().await;
+        let call = Call::begin(|| json!({"op": "ListResourceRequests"}));
         let to_json = |events: &Vec<Event>| {
             let summaries = events.iter().map(|event| event_json(event)["ProgressEvent"].take());
             json!({ "ResourceRequestStatusSummaries": summaries.collect::<Vec<_>>() })
         };
-        call.into_iter().for_each(|call| call.finish(&response, to_json));
-        response
+        call.finish(self.0.requests().await, to_json)
     }
 
     async fn cancel(&self, request_token: &str) -> Result<(), RequestError> {
-        let call = call(|| json!({"op": "CancelResourceRequest", "RequestToken": request_token}));
-        let response = self.0.cancel(request_token).await;
-        call.into_iter().for_each(|call| call.finish(&response, |()| json!({})));
-        response
+        let call = Call::begin(|| json!({"op": "CancelResourceRequest", "RequestToken": request_token}));
+        call.finish(self.0.cancel(request_token).await, |()| json!({}))
     }
 }
 
@@ -190,8 +167,8 @@ mod tests {
             Ok(vec![Event::in_progress("r")])
         }
 
-        async fn get(&self, _: &str, _: &str) -> Result<String, RequestError> {
-            Ok(r#"{"A":1}"#.to_owned())
+        async fn get(&self, _: &str, _: &str) -> Result<(Option<String>, String), RequestError> {
+            Ok((None, r#"{"A":1}"#.to_owned()))
         }
 
         async fn cancel(&self, _: &str) -> Result<(), RequestError> {
