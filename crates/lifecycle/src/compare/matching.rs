@@ -232,25 +232,24 @@ pub(crate) fn hash(value: &Value) -> u64 {
     hasher.finish()
 }
 
-/// [`pair_within`] without a sieve. `eq` compares elements by index.
 #[cfg(test)]
-pub(super) fn pair(
-    first: &[&Value],
-    second: &[&Value],
-    budget: &Cell<usize>,
-    eq: impl Fn(usize, usize) -> bool,
-) -> Vec<Option<usize>> {
-    let search =
-        Search { eq: &eq, sieve: &|_, _| None, budget, allowance: Cell::new(0), is_cut_short: &Cell::new(false) };
-    pair_within(first, second, &search)
-}
-
-#[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use serde_json::{Value as Json, json};
     use value::{Map, Unknown};
 
     use super::*;
+
+    /// [`pair_within`] without a sieve. `eq` compares elements by index.
+    pub(in crate::compare) fn pair(
+        first: &[&Value],
+        second: &[&Value],
+        budget: &Cell<usize>,
+        eq: impl Fn(usize, usize) -> bool,
+    ) -> Vec<Option<usize>> {
+        let search =
+            Search { eq: &eq, sieve: &|_, _| None, budget, allowance: Cell::new(0), is_cut_short: &Cell::new(false) };
+        pair_within(first, second, &search)
+    }
 
     /// A string matches itself; a list matches any of its elements.
     fn eq(one: &Value, other: &Value) -> bool {

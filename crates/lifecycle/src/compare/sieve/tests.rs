@@ -152,7 +152,7 @@ fn exhaustive(first: &[&Value], second: &[&Value], eq: impl Fn(usize, usize) -> 
     };
 
     // Without a budget, only the greedy passes run.
-    let greedy = complete(matching::pair(first, second, &Cell::new(0), &eq));
+    let greedy = complete(matching::tests::pair(first, second, &Cell::new(0), &eq));
     let all = complete(vec![None; first.len()]);
     if all.iter().flatten().count() > greedy.iter().flatten().count() { all } else { greedy }
 }
