@@ -2,7 +2,7 @@
 
 use cfn::naming::to_sdk;
 use lifecycle::cloud::message_patterns::{MAIN_ASSOCIATION, REDIRECTED, contains_any};
-use lifecycle::cloud::{CloudControl, CloudError, CloudErrorKind, DEFAULT_DEADLINE, Model, Operation};
+use lifecycle::cloud::{CloudError, CloudErrorKind, DEFAULT_DEADLINE, Model, Operation};
 use lifecycle::model::convert;
 use lifecycle::state::mark_result_credentials;
 use lifecycle::{Failure, advice, unconvertible};

@@ -18,7 +18,7 @@
 use aws::Clients;
 use aws::cloud_control::is_generated;
 use aws::config::region::{has_region_format, is_same};
-use lifecycle::cloud::{CloudControl as _, CloudError, DEFAULT_DEADLINE, Model, Operation};
+use lifecycle::cloud::{CloudError, DEFAULT_DEADLINE, Model, Operation};
 use lifecycle::diagnostics::{Pulumi, Topic};
 use lifecycle::model::row_paths::BUCKET_DOMAIN;
 use lifecycle::model::{existence, revealed};

@@ -163,6 +163,11 @@ impl<A: Api> Client<A> {
         Self { records, ..self }
     }
 
+    /// Like [`CloudControl::find`], without the identifier.
+    pub async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
+        Ok(self.find(operation, identifier).await?.map(|found| found.model))
+    }
+
     /// See [`CloudControl::update`].
     pub(super) async fn update_resource(
         &self,
@@ -231,10 +236,6 @@ impl<A: Api> Client<A> {
 impl<A: Api> CloudControl for Client<A> {
     fn conceal(&self, secrets: &Secrets) {
         super::tap::record_secrets(secrets);
-    }
-
-    async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
-        Ok(self.find(operation, identifier).await?.map(|found| found.model))
     }
 
     async fn find(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {

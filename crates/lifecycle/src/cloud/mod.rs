@@ -110,32 +110,17 @@ pub trait CloudControl: Send + Sync {
         sent: &Outline,
     ) -> impl Future<Output = (Result<Created, CreateFailure>, Receipt)> + Send;
 
-    /// Returns the live model, or `None` if the resource does not exist.
+    /// Returns the live model and the primary identifier, or `None` if the resource does not exist. `identifier` may be JSON
+    /// or a secondary one.
     ///
     /// # Errors
     ///
     /// The read failed for any other reason.
-    fn read(
-        &self,
-        operation: &Operation<'_>,
-        identifier: &str,
-    ) -> impl Future<Output = Result<Option<Model>, CloudError>> + Send;
-
-    /// Like [`Self::read`], and also returns the primary identifier: `identifier` may be JSON or a secondary one.
-    ///
-    /// # Errors
-    ///
-    /// As [`Self::read`].
     fn find(
         &self,
         operation: &Operation<'_>,
         identifier: &str,
-    ) -> impl Future<Output = Result<Option<Created>, CloudError>> + Send {
-        async move {
-            let model = self.read(operation, identifier).await?;
-            Ok(model.map(|model| Created { identifier: identifier.to_owned(), model }))
-        }
-    }
+    ) -> impl Future<Output = Result<Option<Created>, CloudError>> + Send;
 
     /// Applies `patch` (an RFC 6902 document, never empty) and reads the result back.
     ///

@@ -69,10 +69,6 @@ impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
         self.cloud.conceal(secrets);
     }
 
-    async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
-        Ok(self.find(operation, identifier).await?.map(|found| found.model))
-    }
-
     async fn warn(&self, urn: &str, message: &str) {
         self.cloud.warn(urn, message).await;
     }

@@ -3,7 +3,6 @@
 use aws::config;
 use aws::identity::IdentityError;
 use futures_util::future::join_all;
-use lifecycle::cloud::CloudControl as _;
 
 use super::http_responses::{client, configuration, connect, operation};
 use super::server::{Reply, Server};

@@ -75,8 +75,8 @@ struct Recorder {
 impl CloudControl for Recorder {
     fn conceal(&self, _: &Secrets) {}
 
-    async fn read(&self, _: &Operation<'_>, _: &str) -> Result<Option<Json>, CloudError> {
-        Ok(Some(self.model.clone()))
+    async fn find(&self, _: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
+        Ok(Some(Created { identifier: identifier.to_owned(), model: self.model.clone() }))
     }
 
     async fn update(&self, _: &Operation<'_>, _: &str, patch: &Json) -> Result<Json, UpdateFailure> {

@@ -168,8 +168,9 @@ mod tests {
         async fn create(&self, _: &Operation<'_>, _: &Json, _: &Outline) -> (Result<Created, CreateFailure>, Receipt) {
             panic!("an update creates nothing")
         }
-        async fn read(&self, _: &Operation<'_>, _: &str) -> Result<Option<Model>, CloudError> {
-            self.reads.lock().unwrap().pop_front().unwrap()
+        async fn find(&self, _: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
+            let model = self.reads.lock().unwrap().pop_front().unwrap()?;
+            Ok(model.map(|model| Created { identifier: identifier.to_owned(), model }))
         }
         async fn update(&self, _: &Operation<'_>, _: &str, patch: &Json) -> Result<Model, UpdateFailure> {
             self.sent.lock().unwrap().push(patch.clone());

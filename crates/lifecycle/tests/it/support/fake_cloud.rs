@@ -174,13 +174,13 @@ impl CloudControl for FakeCloud {
         (result, Receipt::default())
     }
 
-    async fn read(&self, operation: &Operation<'_>, _identifier: &str) -> Result<Option<Model>, CloudError> {
+    async fn find(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
         self.with(|script| {
             script.reads += 1;
             script.deadlines.push(operation.deadline.as_secs());
             match script.read_error.take() {
                 Some(error) => Err(error),
-                None => Ok(script.visible()),
+                None => Ok(script.visible().map(|model| Created { identifier: identifier.to_owned(), model })),
             }
         })
     }
