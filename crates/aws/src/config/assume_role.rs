@@ -7,20 +7,11 @@ use super::parse::Reader;
 use super::{ConfigError, Secret, formats};
 
 /// A role to assume with the base credentials, or with those of the previous role in a chain.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AssumeRole {
-    /// ARN of the role.
-    pub(crate) role_arn: String,
-    /// The session name. Generated if `None`.
-    pub(crate) session_name: Option<String>,
-    /// Lifetime of the credentials, 15 minutes to 12 hours.
-    pub(crate) duration: Duration,
+    pub(crate) session: RoleSession,
     /// The external ID that the trust policy requires, treated as a secret.
     pub(crate) external_id: Option<Secret>,
-    /// An inline session policy, as JSON.
-    pub(crate) policy: Option<String>,
-    /// Managed session policies.
-    pub(crate) policy_arns: Vec<String>,
     /// Session tags.
     pub(crate) tags: BTreeMap<String, String>,
     /// Session tags that persist through role chaining.
@@ -32,17 +23,7 @@ pub struct AssumeRole {
 /// A role to assume with an OpenID Connect token.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WebIdentity {
-    /// ARN of the role.
-    pub(crate) role_arn: String,
-    /// The session name. Generated if `None`.
-    pub(crate) session_name: Option<String>,
-    /// Lifetime of the credentials, 15 minutes to 12 hours.
-    pub(crate) duration: Duration,
-    /// An inline session policy, as JSON.
-    pub(crate) policy: Option<String>,
-    /// Managed session policies.
-    pub(crate) policy_arns: Vec<String>,
-    /// The source of the token.
+    pub(crate) session: RoleSession,
     pub(crate) token: WebToken,
 }
 
@@ -62,15 +43,20 @@ pub(crate) const MAX_ROLES: usize = 16;
 const DURATION_SECONDS: std::ops::RangeInclusive<i64> = 900..=43_200;
 
 /// The settings shared by both kinds of role.
-struct Session {
-    role_arn: String,
-    session_name: Option<String>,
-    duration: Duration,
-    policy: Option<String>,
-    policy_arns: Vec<String>,
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct RoleSession {
+    pub(crate) role_arn: String,
+    /// Generated if `None`.
+    pub(crate) session_name: Option<String>,
+    /// The lifetime of the credentials, 15 minutes to 12 hours.
+    pub(crate) duration: Duration,
+    /// An inline session policy, as JSON.
+    pub(crate) policy: Option<String>,
+    /// Managed session policies.
+    pub(crate) policy_arns: Vec<String>,
 }
 
-impl Session {
+impl RoleSession {
     fn read(fields: &Reader<'_>, key: &'static str, default: Duration) -> Result<Self, ConfigError> {
         let invalid = |reason| ConfigError::Parts { key, reason };
         let Some(role_arn) = fields.role_arn("roleArn", formats::role_arn)? else {
@@ -117,17 +103,12 @@ impl AssumeRole {
     }
 
     fn read_one(fields: &Reader<'_>, key: &'static str) -> Result<Self, ConfigError> {
-        let Session { role_arn, session_name, duration, policy, policy_arns } =
-            Session::read(fields, key, Self::DEFAULT_DURATION)?;
+        let session = RoleSession::read(fields, key, Self::DEFAULT_DURATION)?;
         let tags = fields.object("tags")?.unwrap_or_default();
         let tags = Reader::nested(&tags, "assumeRole.tags").string_map()?;
         Ok(Self {
-            role_arn,
-            session_name,
-            duration,
+            session,
             external_id: fields.text("externalId")?.map(Secret::new),
-            policy,
-            policy_arns,
             tags,
             transitive_tag_keys: fields.strings("transitiveTagKeys")?.unwrap_or_default(),
             source_identity: fields.text("sourceIdentity")?,
@@ -144,8 +125,7 @@ impl WebIdentity {
     pub(super) fn read(reader: &Reader<'_>, expand: &dyn Fn(&str) -> String) -> Result<Option<Self>, ConfigError> {
         let Some(object) = reader.object(Self::KEY)? else { return Ok(None) };
         let fields = Reader::nested(&object, Self::KEY);
-        let Session { role_arn, session_name, duration, policy, policy_arns } =
-            Session::read(&fields, Self::KEY, Self::DEFAULT_DURATION)?;
+        let session = RoleSession::read(&fields, Self::KEY, Self::DEFAULT_DURATION)?;
         let token = match (fields.text("webIdentityToken")?, fields.text("webIdentityTokenFile")?) {
             (Some(text), None) => WebToken::Text(Secret::new(text.trim().to_owned())),
             (None, Some(path)) => WebToken::File(expand(&path)),
@@ -154,7 +134,7 @@ impl WebIdentity {
                 return Err(ConfigError::Parts { key: Self::KEY, reason });
             }
         };
-        Ok(Some(Self { role_arn, session_name, duration, policy, policy_arns, token }))
+        Ok(Some(Self { session, token }))
     }
 }
 
@@ -177,7 +157,8 @@ mod tests {
 
     #[test]
     fn roles_may_be_chained() {
-        let arns = |json: &str| -> Vec<String> { read(json).unwrap().into_iter().map(|role| role.role_arn).collect() };
+        let arns =
+            |json: &str| -> Vec<String> { read(json).unwrap().into_iter().map(|role| role.session.role_arn).collect() };
         let one = r#"{"roleArn":"arn:aws:iam::111122223333:role/a"}"#;
         let other = r#"{"roleArn":"arn:aws:iam::222233334444:role/b"}"#;
         assert_eq!(arns(one), ["arn:aws:iam::111122223333:role/a"]);
@@ -217,7 +198,7 @@ mod tests {
     fn web_identity_lasts_an_hour_by_default() {
         for (setting, seconds) in [("", 3600), (r#","durationSeconds":0"#, 3600), (r#","durationSeconds":900"#, 900)] {
             let json = format!(r#"{{"roleArn":"arn:aws:iam::111122223333:role/x","webIdentityToken":"t"{setting}}}"#);
-            assert_eq!(web(&json).unwrap().unwrap().duration.as_secs(), seconds, "{setting}");
+            assert_eq!(web(&json).unwrap().unwrap().session.duration.as_secs(), seconds, "{setting}");
         }
     }
 
@@ -229,12 +210,14 @@ mod tests {
                 "sourceIdentity":"ann"}"#,
         );
         let expected = AssumeRole {
-            role_arn: "arn:aws:iam::111122223333:role/Deploy".to_owned(),
-            session_name: Some("ci".to_owned()),
-            duration: Duration::from_secs(1800),
+            session: RoleSession {
+                role_arn: "arn:aws:iam::111122223333:role/Deploy".to_owned(),
+                session_name: Some("ci".to_owned()),
+                duration: Duration::from_secs(1800),
+                policy: Some("{}".to_owned()),
+                policy_arns: vec!["p".to_owned()],
+            },
             external_id: Some(Secret::new("e".to_owned())),
-            policy: Some("{}".to_owned()),
-            policy_arns: vec!["p".to_owned()],
             tags: BTreeMap::from([("team".to_owned(), "infra".to_owned())]),
             transitive_tag_keys: vec!["team".to_owned()],
             source_identity: Some("ann".to_owned()),

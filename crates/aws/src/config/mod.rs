@@ -9,9 +9,8 @@ use lifecycle::Settings;
 use value::{Map, Urn};
 
 pub use account_guard::AccountGuard;
-pub(crate) use assume_role::MAX_ROLES;
-pub(crate) use assume_role::WebToken;
 pub use assume_role::{AssumeRole, WebIdentity};
+pub(crate) use assume_role::{MAX_ROLES, RoleSession, WebToken};
 pub(crate) use attempts::DEFAULT_MAX_ATTEMPTS;
 pub use connection::Connection;
 pub use credentials::Credentials;

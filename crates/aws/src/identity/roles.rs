@@ -46,13 +46,13 @@ pub(super) async fn assume(sts: &aws_sdk_sts::Client, role: &Role) -> provider::
     let external_id = role.external_id.as_ref().map(Secret::expose);
     let mut request = sts
         .assume_role()
-        .role_arn(&role.role_arn)
-        .role_session_name(session_name(role.session_name.as_ref()))
-        .duration_seconds(i32::try_from(role.duration.as_secs()).unwrap_or(i32::MAX))
+        .role_arn(&role.session.role_arn)
+        .role_session_name(session_name(role.session.session_name.as_ref()))
+        .duration_seconds(i32::try_from(role.session.duration.as_secs()).unwrap_or(i32::MAX))
         .set_external_id(external_id.map(str::to_owned))
-        .set_policy(role.policy.clone())
+        .set_policy(role.session.policy.clone())
         .set_source_identity(role.source_identity.clone());
-    for arn in &role.policy_arns {
+    for arn in &role.session.policy_arns {
         request = request.policy_arns(PolicyDescriptorType::builder().arn(arn).build());
     }
     for (key, value) in &role.tags {
@@ -65,7 +65,7 @@ pub(super) async fn assume(sts: &aws_sdk_sts::Client, role: &Role) -> provider::
     let response = request
         .send()
         .await
-        .map_err(|error| explain(&role.role_arn, origin, Method::Credentials, external_id, &error))?;
+        .map_err(|error| explain(&role.session.role_arn, origin, Method::Credentials, external_id, &error))?;
     credentials(response.credentials, "assumeRole")
 }
 
@@ -83,12 +83,12 @@ pub(super) async fn assume_with_web_identity(
 
     let mut request = sts
         .assume_role_with_web_identity()
-        .role_arn(&identity.role_arn)
-        .role_session_name(session_name(identity.session_name.as_ref()))
-        .duration_seconds(i32::try_from(identity.duration.as_secs()).unwrap_or(i32::MAX))
+        .role_arn(&identity.session.role_arn)
+        .role_session_name(session_name(identity.session.session_name.as_ref()))
+        .duration_seconds(i32::try_from(identity.session.duration.as_secs()).unwrap_or(i32::MAX))
         .web_identity_token(&token)
-        .set_policy(identity.policy.clone());
-    for arn in &identity.policy_arns {
+        .set_policy(identity.session.policy.clone());
+    for arn in &identity.session.policy_arns {
         request = request.policy_arns(PolicyDescriptorType::builder().arn(arn).build());
     }
 
@@ -99,7 +99,7 @@ pub(super) async fn assume_with_web_identity(
             (Err(error), Some(delay)) if error.code() == Some("InvalidIdentityToken") => {
                 tokio::time::sleep(delay).await
             }
-            (Err(error), _) => return Err(explain(&identity.role_arn, origin, method, Some(&token), &error)),
+            (Err(error), _) => return Err(explain(&identity.session.role_arn, origin, method, Some(&token), &error)),
         }
     }
 }

@@ -5,14 +5,14 @@
 //! container endpoint and then to instance metadata. So does an `AWS_DEFAULT_PROFILE` that names no profile: after a
 //! warning, the run uses no profile, not even `default`, and on EC2 deploys with the instance's role.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use lifecycle::diagnostics::aws_for_profile;
 
 use super::profiles::Profile;
 use super::{DEFAULT_PROFILE_VARIABLE, PROFILE_SETTING, PROFILE_VARIABLE, Resolver, expand_home, first_set};
-use crate::config::{AssumeRole, Credentials, MAX_ROLES, Secret, WebIdentity, WebToken};
+use crate::config::{AssumeRole, Credentials, MAX_ROLES, RoleSession, Secret, WebIdentity, WebToken};
 use crate::identity::MissingCredentials;
 use crate::identity::rejection::with_stored_settings;
 use crate::identity::roles::{Origin, Role};
@@ -277,17 +277,14 @@ fn keys(profile: Profile<'_>) -> Option<Source> {
 
 fn role(arn: &str, profile: Profile<'_>) -> Role {
     let seconds: u64 = profile.get("duration_seconds").and_then(|seconds| seconds.parse().ok()).unwrap_or_default();
-    let settings = AssumeRole {
+    let session = RoleSession {
         role_arn: arn.to_owned(),
         session_name: profile.owned("role_session_name"),
         duration: Duration::from_secs(seconds.max(MIN_SESSION_SECONDS)),
-        external_id: profile.owned("external_id").map(Secret::new),
-        policy: None,
-        policy_arns: Vec::new(),
-        tags: BTreeMap::new(),
-        transitive_tag_keys: Vec::new(),
-        source_identity: None,
+        ..RoleSession::default()
     };
+    let external_id = profile.owned("external_id").map(Secret::new);
+    let settings = AssumeRole { session, external_id, ..AssumeRole::default() };
     // The role is tried without a code, because its trust policy may not need one, or the source has MFA already.
     let origin = match profile.get("mfa_serial") {
         Some(_) => Origin::MfaProfile(profile.name.to_owned()),
@@ -297,15 +294,9 @@ fn role(arn: &str, profile: Profile<'_>) -> Role {
 }
 
 fn web_identity(role_arn: String, session_name: Option<String>, token_file: String) -> Source {
-    let identity = WebIdentity {
-        role_arn,
-        session_name,
-        duration: WebIdentity::DEFAULT_DURATION,
-        policy: None,
-        policy_arns: Vec::new(),
-        token: WebToken::File(token_file),
-    };
-    Source::WebIdentity(identity, Origin::Machine)
+    let session =
+        RoleSession { role_arn, session_name, duration: WebIdentity::DEFAULT_DURATION, ..RoleSession::default() };
+    Source::WebIdentity(WebIdentity { session, token: WebToken::File(token_file) }, Origin::Machine)
 }
 
 fn incomplete_pair(set: &str, missing: &str) -> MissingCredentials {

@@ -44,10 +44,10 @@ impl Resolver<'_> {
             Source::Process(_) => format!("credential_process from {origin}"),
             Source::Container(_) => "container endpoint".to_owned(),
             Source::Instance(_) => "EC2 instance metadata".to_owned(),
-            Source::Role(role) => role.settings.role_arn,
+            Source::Role(role) => role.settings.session.role_arn,
             Source::Invalid(_) => "none".to_owned(),
         };
         let roles = chain.roles.iter().map(|role| &role.settings).chain(&configuration.assume_roles);
-        roles.fold(source, |description, role| format!("{description}, then {}", role.role_arn))
+        roles.fold(source, |description, role| format!("{description}, then {}", role.session.role_arn))
     }
 }
