@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 use serde::{Deserialize, Serialize};
-use sha2::{Digest as _, Sha256};
 
+use super::shared::digest;
 use super::{Place, files};
 
 /// The upload records of one configured provider.
@@ -59,14 +59,14 @@ impl Uploads {
 
     /// Returns a hash that identifies a resource, also among stacks that have the same name.
     pub fn owner(&self, urn: &str) -> String {
-        hash(&[urn, &self.place.provider.clone().unwrap_or_else(|| self.place.key())])
+        digest(&[urn, &self.place.provider.clone().unwrap_or_else(|| self.place.key())])
     }
 
     /// Records that a resource's state lists a write whose object has another owner mark, as after a rename.
     ///
     /// `--replace` shows the provider no state before its Create, so that call can learn it only from an earlier one.
     pub fn record_owned_write(&self, write: &[&str]) {
-        let name = hash(write);
+        let name = digest(write);
         if let Some(folder) = self.owned_writes_folder().filter(|folder| files::create_folder(folder).is_ok()) {
             let _ = files::create(&folder.join(&name));
         }
@@ -74,14 +74,14 @@ impl Uploads {
     }
 
     pub fn is_owned_write(&self, write: &[&str]) -> bool {
-        let name = hash(write);
+        let name = digest(write);
         self.owned_writes.lock().unwrap_or_else(PoisonError::into_inner).contains(&name)
             || self.owned_writes_folder().is_some_and(|folder| folder.join(name).exists())
     }
 
     /// Undoes [`Self::record_owned_write`] once the write is overwritten or deleted.
     pub fn forget(&self, write: &[&str]) {
-        let _ = self.owned_writes_folder().map(|folder| fs::remove_file(folder.join(hash(write))));
+        let _ = self.owned_writes_folder().map(|folder| fs::remove_file(folder.join(digest(write))));
     }
 
     fn owned_writes_folder(&self) -> Option<PathBuf> {
@@ -106,7 +106,7 @@ impl Uploads {
     }
 
     fn prefix(&self, urn: &str) -> String {
-        hash(&[urn, &self.place.region, &self.place.endpoint])
+        digest(&[urn, &self.place.region, &self.place.endpoint])
     }
 }
 
@@ -126,10 +126,6 @@ impl Record {
         drop(file);
         let _ = fs::remove_file(path);
     }
-}
-
-fn hash(parts: &[&str]) -> String {
-    hex::encode(&Sha256::digest(parts.join("\0"))[..16])
 }
 
 fn create_locked(path: &Path) -> io::Result<File> {

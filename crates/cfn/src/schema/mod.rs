@@ -18,6 +18,7 @@ pub use document::document;
 pub use faults::{Fault, faults};
 pub use node::{AdditionalProperties, Constraints, JsonType, Node, TypeList};
 pub use node_map::NodeMap;
+pub use primitives::kind as json_kind;
 pub use root::{Handler, Handlers, ReplacementStrategy, ResourceSchema, Tagging};
 pub use type_configuration::is_type_configuration;
 

@@ -5,7 +5,7 @@ use crate::location::Location;
 use serde_json::{Map, Value};
 
 /// Describes a value's JSON type for error messages.
-pub(crate) fn kind(value: &Value) -> &'static str {
+pub fn kind(value: &Value) -> &'static str {
     match value {
         Value::Null => "null",
         Value::Bool(_) => "a boolean",

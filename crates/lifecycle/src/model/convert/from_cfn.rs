@@ -1,5 +1,6 @@
 //! Converts Cloud Control models to SDK values.
 
+use cfn::schema::json_kind as kind;
 use metadata::view::{Properties, Type};
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
@@ -128,15 +129,4 @@ fn entries<'j>(
         converted.insert(key.clone(), convert(member).map_err(|error| error.under(key))?);
     }
     Ok(Value::Object(converted))
-}
-
-fn kind(json: &Json) -> &'static str {
-    match json {
-        Json::Null => "null",
-        Json::Bool(_) => "a boolean",
-        Json::Number(_) => "a number",
-        Json::String(_) => "a string",
-        Json::Array(_) => "an array",
-        Json::Object(_) => "an object",
-    }
 }

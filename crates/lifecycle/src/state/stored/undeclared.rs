@@ -59,7 +59,10 @@ impl Undeclared {
         let (checkpoint, engine_inputs) = checkpoint.or(engine_inputs).zip(engine_inputs.or(checkpoint))?;
         let mut names = BTreeSet::new();
         for inputs in [checkpoint, engine_inputs] {
-            collect_names(inputs, Parent::root(object), &mut names);
+            any_name(inputs, Parent::root(object), &mut |name| {
+                names.insert(name.to_owned());
+                false
+            });
         }
         (!names.is_empty()).then(|| Self {
             object,
@@ -88,7 +91,7 @@ impl Undeclared {
 /// Check rejects such an input, but the Diff of a refresh has the inputs from before it as `news`.
 pub(crate) fn without_unchanged(old_inputs: &Map, news: &Map, object: Object) -> Option<[Map; 2]> {
     let root = Parent::root(object);
-    let mut carried = has_any(news, root).then(|| old_inputs.clone())?;
+    let mut carried = any_name(news, root, &mut |_| true).then(|| old_inputs.clone())?;
     Section::Inputs.carry_members(news, &mut carried, root);
     (carried == *old_inputs).then(|| {
         [carried, news.clone()].map(|mut inputs| {
@@ -156,7 +159,7 @@ impl Section<'_> {
     fn carry(self, stored: &Value, refreshed: &mut Value, place: Place) {
         let is_switched =
             || matches!(place.ty, Type::Union(arms) if union::exclude_each_other(arms, stored, refreshed));
-        if !has_any_part(stored, place) || is_switched() {
+        if !any_name_below(stored, place, &mut |_| true) || is_switched() {
             return;
         }
         if stored.is_secret() && !refreshed.is_secret() {
@@ -214,37 +217,21 @@ fn is_in_an_arm(name: &str, ty: Type) -> bool {
     })
 }
 
-fn has_any(members: &Map, parent: Parent) -> bool {
+/// Whether `accept` takes the name of an undeclared member at any depth.
+fn any_name(members: &Map, parent: Parent, accept: &mut dyn FnMut(&str) -> bool) -> bool {
     members.iter().any(|(name, value)| match parent.member(name, value) {
-        Member::Known(_, place) => has_any_part(value, place),
-        Member::Undeclared => true,
+        Member::Known(_, place) => any_name_below(value, place, accept),
+        Member::Undeclared => accept(name),
         Member::Other => false,
     })
 }
 
-fn has_any_part(value: &Value, place: Place) -> bool {
+fn any_name_below(value: &Value, place: Place, accept: &mut dyn FnMut(&str) -> bool) -> bool {
     match value.unsecret() {
         _ if matches!(place.ty, Type::Any) => false,
-        Value::Object(members) => has_any(members, Parent::of(value, place)),
-        Value::Array(_) => place.parts(value).any(|(item, element)| has_any_part(item, element)),
+        Value::Object(members) => any_name(members, Parent::of(value, place), accept),
+        Value::Array(_) => place.parts(value).any(|(item, element)| any_name_below(item, element, accept)),
         _ => false,
-    }
-}
-
-fn collect_names(members: &Map, parent: Parent, names: &mut BTreeSet<String>) {
-    fn collect(value: &Value, place: Place, names: &mut BTreeSet<String>) {
-        match value.unsecret() {
-            Value::Object(members) => collect_names(members, Parent::of(value, place), names),
-            Value::Array(_) => place.parts(value).for_each(|(item, element)| collect(item, element, names)),
-            _ => {}
-        }
-    }
-    for (name, value) in members {
-        match parent.member(name, value) {
-            Member::Known(_, place) => collect(value, place, names),
-            Member::Undeclared => _ = names.insert(name.clone()),
-            Member::Other => {}
-        }
     }
 }
 
