@@ -14,23 +14,16 @@ use crate::state::entry::StateEntry;
 pub enum Failure {
     /// The request was rejected or failed. The stored state is unchanged.
     #[error("{message}")]
-    Refused {
-        /// The gRPC status code.
-        code: Code,
-        /// The error message.
-        message: String,
-    },
+    Refused { code: Code, message: String },
     /// A create or update did not complete, but may have taken effect. The engine must record `id` and `state`.
     #[error("{message}")]
     InitFailed {
         /// The identifier, never empty.
         id: String,
-        /// The entry to store.
         state: Box<StateEntry>,
         /// Inputs to record: the new inputs after a Create, those known to be applied after an Update, and the
         /// refreshed ones after a Read.
         inputs: Map,
-        /// The error message.
         message: String,
     },
 }
@@ -64,7 +57,6 @@ impl From<CheckFailure> for Failure {
 /// Check: validates and completes inputs.
 #[derive(Debug, Clone)]
 pub struct CheckRequest {
-    /// The resource.
     pub urn: Urn,
     /// Previous checked inputs; `None` on creation and replacement.
     pub olds: Option<Map>,
@@ -72,18 +64,14 @@ pub struct CheckRequest {
     pub news: Map,
     /// The engine's seed for generated names. If empty, a random seed is used.
     pub random_seed: Vec<u8>,
-    /// The engine's naming options.
     pub naming: Option<EngineNaming>,
 }
 
 /// Diff: compares new inputs with the state.
 #[derive(Debug, Clone)]
 pub struct DiffRequest {
-    /// The Cloud Control identifier.
     pub id: String,
-    /// The resource.
     pub urn: Urn,
-    /// The stored entry.
     pub state: StateEntry,
     /// New checked inputs.
     pub news: Map,
@@ -108,7 +96,6 @@ pub struct DiffResult {
     pub delete_before_replace: bool,
     /// Top-level outputs that will not change. Empty for a replacement.
     pub stables: Vec<String>,
-    /// Warnings for the engine to display.
     pub warnings: Vec<String>,
     /// Warnings about the type, to display once per run.
     pub warnings_once: Vec<String>,
@@ -117,13 +104,11 @@ pub struct DiffResult {
 /// Create: creates a resource or previews its outputs.
 #[derive(Debug, Clone)]
 pub struct CreateRequest {
-    /// The resource.
     pub urn: Urn,
     /// Checked inputs.
     pub properties: Map,
     /// `customTimeouts.create`.
     pub timeout: Option<Duration>,
-    /// Whether this is a preview.
     pub preview: bool,
 }
 
@@ -139,9 +124,7 @@ pub struct CreateResult {
 /// Read: refresh, import or get.
 #[derive(Debug, Clone)]
 pub struct ReadRequest {
-    /// The Cloud Control identifier.
     pub id: String,
-    /// The resource.
     pub urn: Urn,
     /// The stored entry; empty on import.
     pub state: StateEntry,
@@ -159,20 +142,15 @@ pub type ReadResult = Option<ReadFound>;
 pub struct ReadFound {
     /// The identifier of the request or, after an import, the primary identifier.
     pub id: String,
-    /// The entry to store.
     pub state: StateEntry,
-    /// Inputs to record.
     pub inputs: Map,
 }
 
 /// Update: updates a resource or previews its outputs.
 #[derive(Debug, Clone)]
 pub struct UpdateRequest {
-    /// The Cloud Control identifier.
     pub id: String,
-    /// The resource.
     pub urn: Urn,
-    /// The stored entry.
     pub state: StateEntry,
     /// New checked inputs.
     pub news: Map,
@@ -182,18 +160,14 @@ pub struct UpdateRequest {
     pub ignore_changes: Vec<String>,
     /// `customTimeouts.update`.
     pub timeout: Option<Duration>,
-    /// Whether this is a preview.
     pub preview: bool,
 }
 
 /// Delete: deletes a resource.
 #[derive(Debug, Clone)]
 pub struct DeleteRequest {
-    /// The Cloud Control identifier.
     pub id: String,
-    /// The resource.
     pub urn: Urn,
-    /// The stored entry.
     pub state: StateEntry,
     /// `customTimeouts.delete`.
     pub timeout: Option<Duration>,

@@ -7,26 +7,12 @@ use std::fmt;
 use lifecycle::cloud::message_patterns::{REDIRECTED, contains_any};
 use lifecycle::cloud::{CloudErrorKind, Ending, Event, Redacted, is_not_found};
 
-/// A mutating call with its JSON document, which `Debug` omits.
+/// A mutating call with its JSON document, which `Debug` omits. A patch follows RFC 6902.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Mutation<'a> {
-    /// CreateResource.
-    Create {
-        /// The desired state.
-        desired: &'a str,
-    },
-    /// UpdateResource.
-    Update {
-        /// The resource identifier.
-        identifier: &'a str,
-        /// An RFC 6902 document.
-        patch: &'a str,
-    },
-    /// DeleteResource.
-    Delete {
-        /// The resource identifier.
-        identifier: &'a str,
-    },
+    Create { desired: &'a str },
+    Update { identifier: &'a str, patch: &'a str },
+    Delete { identifier: &'a str },
 }
 
 impl<'a> Mutation<'a> {
@@ -72,7 +58,6 @@ impl fmt::Debug for Mutation<'_> {
 /// A failed API call.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RequestError {
-    /// The kind of failure.
     pub kind: CloudErrorKind,
     /// The API call, for example `GetResource`.
     pub call: &'static str,

@@ -13,7 +13,6 @@ pub enum NoticeKind {
     Status,
     /// Information that stays in the output.
     Info,
-    /// A warning.
     Warning,
     /// Shown only with `--debug`.
     Debug,

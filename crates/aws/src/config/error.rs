@@ -16,7 +16,6 @@ pub enum ConfigError {
     Shape {
         /// The path of the setting.
         key: String,
-        /// The problem.
         reason: String,
     },
     /// An invalid or out-of-range integer.
@@ -32,7 +31,6 @@ pub enum ConfigError {
     /// An invalid boolean.
     #[error("invalid config value for '{key}': {text:?}: expected true or false")]
     Boolean {
-        /// The key.
         key: String,
         /// The configured value.
         text: String,
@@ -41,10 +39,7 @@ pub enum ConfigError {
     #[error(
         "cannot configure the provider: {key} is not known yet; use a value that does not depend on a new resource"
     )]
-    Unknown {
-        /// The key.
-        key: String,
-    },
+    Unknown { key: String },
     /// Static credentials that lack `accessKey` or `secretKey`.
     #[error(
         "{missing} is missing: static credentials require both accessKey and secretKey; set {missing}, or remove \
@@ -56,12 +51,7 @@ pub enum ConfigError {
     },
     /// The parts of a role to assume or of a setting for tags are incomplete, conflicting or out of range.
     #[error("{key}: {reason}")]
-    Parts {
-        /// The key.
-        key: &'static str,
-        /// The problem.
-        reason: String,
-    },
+    Parts { key: &'static str, reason: String },
     /// The account is in `forbiddenAccountIds`.
     #[error(
         "forbidden account ID ({0}): it is listed in `aws-native:forbiddenAccountIds`; use credentials for \

@@ -12,9 +12,7 @@ use super::{Model, Redacted};
 #[derive(Debug, Clone, thiserror::Error)]
 #[error("{message}")]
 pub struct CloudError {
-    /// The kind of failure.
     pub kind: CloudErrorKind,
-    /// The error message.
     pub message: String,
     /// The parts of the message that come from AWS. They are not redacted either.
     pub report: Option<Box<Report>>,
@@ -103,7 +101,6 @@ pub enum CreateFailure {
         identifier: String,
         /// The live model, when it could be read.
         model: Option<Model>,
-        /// The cause.
         error: CloudError,
     },
 }
@@ -118,7 +115,6 @@ pub struct UpdateFailure {
     pub unsettled: bool,
     /// The token of the request, if it may still be running.
     pub open_request: Option<String>,
-    /// The cause.
     pub error: CloudError,
 }
 

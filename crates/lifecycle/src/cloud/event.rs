@@ -12,7 +12,6 @@ pub enum Status {
     Pending,
     /// Handler running.
     InProgress,
-    /// Done.
     Success,
     /// Failed; nothing was rolled back.
     Failed,
@@ -55,7 +54,6 @@ impl Status {
 /// A progress event.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Event {
-    /// The operation's status.
     pub status: Status,
     /// The token for polling.
     pub request_token: Option<String>,
@@ -63,7 +61,6 @@ pub struct Event {
     pub identifier: Option<String>,
     /// `HandlerErrorCode` of a failure.
     pub code: Option<String>,
-    /// The status message.
     pub message: Option<String>,
     /// How long to wait before the next poll, counted from the receipt of this event.
     pub retry_after: Option<Duration>,

@@ -11,7 +11,6 @@ use super::tags::{DefaultTags, TagRules};
 pub enum Code {
     /// The operation failed and may have had effects.
     Unknown = 2,
-    /// The request is invalid.
     InvalidArgument = 3,
     /// The resource, or something that the request refers to, does not exist.
     NotFound = 5,
@@ -25,11 +24,9 @@ pub enum Code {
     Aborted = 10,
     /// A prerequisite, such as Configure, is missing.
     FailedPrecondition = 9,
-    /// The operation is not supported.
     Unimplemented = 12,
     /// Canceled by the caller or a signal.
     Canceled = 1,
-    /// The deadline passed.
     DeadlineExceeded = 4,
     /// Credentials are missing or were rejected.
     Unauthenticated = 16,
@@ -76,7 +73,6 @@ pub struct AutoNamingSettings {
 pub struct EngineNaming {
     /// The proposed name; empty when disabled.
     pub proposed: String,
-    /// The treatment of the proposed name.
     pub mode: EngineNamingMode,
 }
 
@@ -98,7 +94,6 @@ pub struct CheckResult {
     pub inputs: Map,
     /// Validation failures, sorted by property.
     pub failures: Vec<CheckFailure>,
-    /// Warnings for the engine to display.
     pub warnings: Vec<String>,
     /// Those of the warnings that `strictValidation` would make failures.
     pub findings: Vec<CheckFailure>,
@@ -151,16 +146,10 @@ impl CheckFailure {
 /// Kind of one change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ChangeKind {
-    /// Added.
     Add,
-    /// Added, forcing a replacement.
     AddReplace,
-    /// Removed.
     Delete,
-    /// Removed, forcing a replacement.
     DeleteReplace,
-    /// Changed.
     Update,
-    /// Changed, forcing a replacement.
     UpdateReplace,
 }

@@ -19,7 +19,6 @@ use crate::state::credentials;
 /// A region that does not offer a type.
 #[derive(Debug, Clone, Copy)]
 pub struct Absence<'a> {
-    /// The region.
     pub region: &'a str,
     /// The regions that do, in order.
     pub offered_in: &'a [&'a str],

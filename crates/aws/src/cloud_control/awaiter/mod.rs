@@ -21,10 +21,7 @@ const MAX_INVALID_POLLS: u32 = 3;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Step {
     /// Pause, then poll the token.
-    Poll {
-        /// The delay before polling.
-        after: Duration,
-    },
+    Poll { after: Duration },
     /// Nothing more to wait for; the last event holds the details.
     Done(End),
 }
@@ -32,11 +29,8 @@ pub(crate) enum Step {
 /// The result of a wait.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum End {
-    /// The operation succeeded.
     Succeeded,
-    /// The operation failed.
     Failed,
-    /// The operation was canceled.
     Canceled,
     /// The service reported a status that this version does not know.
     UnknownStatus,
