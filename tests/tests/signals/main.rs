@@ -1,7 +1,7 @@
 //! Interrupts a slow create. The wait must stop, the pending request must be reported, and the next run must finish
 //! without a duplicate. Requires Linux.
 //!
-//! `provider/tests/it/wire/waiting.rs` checks the one-second limit on a virtual clock; these tests count calls instead.
+//! `crates/aws/tests/it/waiting.rs` checks the one-second limit on a virtual clock; these tests count calls instead.
 #![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, clippy::expect_used, reason = "tests panic on failure")]
 

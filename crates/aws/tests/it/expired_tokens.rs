@@ -9,9 +9,9 @@ use lifecycle::cloud::{CloudControl as _, CloudErrorKind};
 use lifecycle::state::Outline;
 use serde_json::json;
 
-use super::http_responses::{DONE, MODEL, RUNNING, client, configuration, operation};
+use super::http_responses::{RUNNING, client, configuration, operation};
 use super::identity::role_credentials;
-use super::server::{ReceivedRequest, Reply, Server};
+use super::server::{DONE, MODEL, ReceivedRequest, Reply, Server};
 
 const ROLE: &str = r#"{"roleArn":"arn:aws:iam::111122223333:role/deploy"}"#;
 const EXPIRED: &str = r#"{"__type":"ExpiredTokenException","message":"The security token is expired"}"#;

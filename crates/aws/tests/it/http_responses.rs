@@ -14,7 +14,10 @@ use serde_json::json;
 use tokio_util::sync::CancellationToken;
 
 use super::identity::STORED;
-use super::server::{Reply, Server};
+use super::server::{DONE, MODEL, Reply, Server};
+
+pub const RUNNING: &str =
+    r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q-1"}}"#;
 
 /// Connects in an environment without credentials, in which the default chain reaches no metadata service.
 pub fn connect(configuration: &Configuration) -> Result<identity::Session, identity::IdentityError> {
@@ -215,11 +218,6 @@ async fn throttled_requests_are_retried_with_the_same_token() {
     assert_eq!(tokens.len(), 2);
     assert_eq!(tokens[0], tokens[1], "the same request must keep its token");
 }
-
-pub const RUNNING: &str =
-    r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q-1"}}"#;
-pub const DONE: &str = r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","RequestToken":"t","Identifier":"q-1"}}"#;
-pub const MODEL: &str = r#"{"ResourceDescription":{"Identifier":"q-1","Properties":"{}"}}"#;
 
 /// Runs a create with these responses to CreateResource and the first poll.
 async fn created(first: Reply, polled: Reply) -> Result<String, String> {

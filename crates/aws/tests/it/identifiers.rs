@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use lifecycle::inputs::{CheckedName, NameOrigin};
 
-use super::ownership::{HOUR, create};
-use super::script::Harness;
+use super::ownership::create;
+use super::script::{HOUR, Harness};
 
 #[tokio::test(start_paused = true)]
 async fn an_identifier_of_an_earlier_attempt_is_not_lost() {

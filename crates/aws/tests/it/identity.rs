@@ -380,7 +380,7 @@ async fn waiting_requests_share_a_denied_role() {
     let server = Server::start(|target, before| match (target, before) {
         ("assumerole", 0) => xml(403, "<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>"),
         ("assumerole", _) => role_credentials("AssumeRole", "role"),
-        _ => Reply::json(200, super::http_responses::MODEL),
+        _ => Reply::json(200, super::server::MODEL),
     })
     .await;
     let role = r#"{"roleArn":"arn:aws:iam::111122223333:role/Deploy"}"#;

@@ -5,11 +5,10 @@ use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation, RecordedCrea
 use lifecycle::state::Outline;
 use serde_json::{Value as Json, json};
 
+use crate::script::{HOUR, Harness, URN, operation};
 use crate::support::calls;
 use crate::support::stored::{Failure, ReadRequest, UpdateRequest};
 use crate::support::values::{props, state};
-use crate::wire::ownership::HOUR;
-use crate::wire::script::{Harness, URN, operation};
 
 const TYPE: &str = "AWS::Logs::MetricFilter";
 const ID: &str = "app|errors";

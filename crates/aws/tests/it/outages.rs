@@ -8,8 +8,8 @@ use lifecycle::state::Outline;
 use serde_json::json;
 use tokio::net::TcpSocket;
 
-use super::http_responses::{DONE, MODEL, RUNNING, client, configuration, connect, operation};
-use super::server::{Reply, Server};
+use super::http_responses::{RUNNING, client, configuration, connect, operation};
+use super::server::{DONE, MODEL, Reply, Server};
 
 fn gateway_page() -> Reply {
     Reply { content_type: "text/html", ..Reply::json(503, "<html>") }

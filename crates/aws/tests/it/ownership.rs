@@ -6,9 +6,7 @@ use lifecycle::cloud::{CloudControl, CloudError, CreateFailure};
 use lifecycle::state::Outline;
 use serde_json::json;
 
-use super::script::{Harness, operation};
-
-pub(super) const HOUR: Duration = Duration::from_secs(3600);
+use super::script::{HOUR, Harness, operation};
 
 /// Creates queue `q`. Returns the owned resource and the error message without request details.
 pub(super) async fn create(harness: &Harness, deadline: Duration) -> (String, String) {

@@ -10,8 +10,8 @@ use aws_sdk_cloudcontrol::config::interceptors::BeforeTransmitInterceptorContext
 use aws_sdk_cloudcontrol::config::{ConfigBag, Credentials, Intercept, Region, RuntimeComponents};
 use aws_sdk_cloudcontrol::error::BoxError;
 
-use super::http_responses::{DONE, configuration, connect};
-use super::server::{Reply, Server};
+use super::http_responses::{configuration, connect};
+use super::server::{DONE, Reply, Server};
 
 /// Collects the names of the interceptors and the types of the settings of each request.
 #[derive(Debug, Clone, Default)]

@@ -18,6 +18,9 @@ use tokio_util::sync::CancellationToken;
 
 static NO_SECRETS: Secrets = Secrets::NONE;
 
+/// On Windows, the lock is a file of its own.
+pub const FILES_PER_JOURNAL: usize = if cfg!(windows) { 2 } else { 1 };
+pub const HOUR: Duration = Duration::from_secs(3600);
 pub const URN: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::q";
 
 /// A client under test, with its recorded calls and messages.

@@ -6,6 +6,9 @@ use std::sync::{Arc, Mutex};
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 
+pub const DONE: &str = r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","RequestToken":"t","Identifier":"q-1"}}"#;
+pub const MODEL: &str = r#"{"ResourceDescription":{"Identifier":"q-1","Properties":"{}"}}"#;
+
 #[derive(Debug, Clone, Default)]
 pub struct ReceivedRequest {
     pub target: String,

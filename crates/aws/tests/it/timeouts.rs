@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use lifecycle::cloud::{CloudControl as _, RecordedCreate};
 
-use super::models;
 use super::script::{Harness, URN, operation};
 use super::waiting::first_line;
 use crate::support::calls::update;
+use crate::support::models;
 use crate::support::stored::UpdateRequest;
 
 #[tokio::test(start_paused = true)]

@@ -2,6 +2,7 @@
 
 pub mod engine;
 pub mod recording;
+#[path = "../../../../crates/aws/tests/it/server.rs"]
 pub mod server;
 
 #[path = "../../../../crates/lifecycle/tests/it/support/mod.rs"]

@@ -6,10 +6,8 @@ use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use serde_json::json;
 use tonic::Request;
 
-use super::http_responses::{DONE, MODEL};
-use super::ownership::HOUR;
-use super::script::{Harness, operation};
-use super::server::{Reply, Server};
+use super::script::{HOUR, Harness, operation};
+use super::server::{DONE, MODEL, Reply, Server};
 use super::service::{URN, configure, provider, structure};
 
 #[tokio::test(start_paused = true)]

@@ -147,7 +147,7 @@ async fn a_rejected_update_explains_how_to_replace() {
         let failed =
             json!({"ProgressEvent": {"OperationStatus": "FAILED", "ErrorCode": code, "StatusMessage": message}});
         let server = Server::start(move |target, _| match target {
-            "getresource" => Reply::json(200, super::http_responses::MODEL),
+            "getresource" => Reply::json(200, super::server::MODEL),
             _ => Reply::json(200, failed.to_string()),
         })
         .await;

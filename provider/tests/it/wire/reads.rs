@@ -1,14 +1,11 @@
 //! The identifier that a read records.
 
-mod lookalikes;
-
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use serde_json::json;
 use tonic::Request;
 
-use super::http_responses::MODEL;
-use super::server::{Reply, Server};
+use super::server::{MODEL, Reply, Server};
 use super::service::{URN, configure, provider, structure};
 
 #[tokio::test]

@@ -15,7 +15,7 @@ use tempfile::TempDir;
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
 
-use super::journal::FILES_PER_JOURNAL;
+use super::script::FILES_PER_JOURNAL;
 use super::server::{Reply, Server};
 use super::service::{configure, models, plain, structure};
 

@@ -17,8 +17,7 @@ use value::Value;
 use crate::support::engine::RecordingEngine;
 use crate::support::models;
 use crate::support::server::{Reply, Server};
-use crate::wire::ownership::HOUR;
-use crate::wire::script::{Harness, operation};
+use crate::wire::script::{HOUR, Harness, operation};
 use crate::wire::service::{URN, configure, structure};
 
 #[tokio::test(start_paused = true)]

@@ -8,7 +8,7 @@ use lifecycle::cloud::{CloudControl, CreateFailure, RecordedCreate};
 use lifecycle::state::Outline;
 
 use super::{HOUR, create, desired, files, folder, is_kept, killed};
-use crate::wire::script::{Harness, URN, operation};
+use crate::script::{Harness, URN, operation};
 
 #[tokio::test(start_paused = true)]
 async fn unwritable_journal_does_not_promise_resumption() {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use lifecycle::cloud::{CloudControl, RecordedCreate};
 
 use super::{HOUR, create, desired, folder, is_kept, killed};
-use crate::wire::script::{Harness, URN, operation};
+use crate::script::{Harness, URN, operation};
 
 #[tokio::test(start_paused = true)]
 async fn interrupted_create_is_resumed() {

@@ -10,15 +10,13 @@ use lifecycle::state::Outline;
 use serde_json::{Value as Json, json};
 use tempfile::TempDir;
 
-use crate::wire::script::{Harness, URN, operation};
+use crate::script::{FILES_PER_JOURNAL, Harness, URN, operation};
 
 mod files;
 mod interrupted;
 mod other_inputs;
 
 const HOUR: Duration = Duration::from_secs(3600);
-/// On Windows, the lock is a file of its own.
-pub(super) const FILES_PER_JOURNAL: usize = if cfg!(windows) { 2 } else { 1 };
 
 fn folder() -> TempDir {
     tempfile::tempdir().unwrap()

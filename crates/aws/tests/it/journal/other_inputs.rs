@@ -5,7 +5,7 @@ use lifecycle::state::Outline;
 use serde_json::json;
 
 use super::{HOUR, create, folder, is_kept, killed};
-use crate::wire::script::{Harness, operation};
+use crate::script::{Harness, operation};
 
 #[tokio::test(start_paused = true)]
 async fn earlier_create_with_different_inputs_is_reported() {

@@ -5,8 +5,7 @@ use lifecycle::state::Outline;
 use serde_json::json;
 use tokio::time::{Duration, sleep};
 
-use crate::wire::ownership::HOUR;
-use crate::wire::script::{Harness, operation};
+use crate::script::{HOUR, Harness, operation};
 
 const BAD_ROLE: &str = "InvalidRequest#The role defined for the function cannot be assumed by Lambda.";
 const BAD_DESTINATION: &str = "InvalidRequest#Unable to validate the following destination configurations";

@@ -4,8 +4,7 @@ use lifecycle::cloud::{CloudControl as _, CreateFailure, Operation, RecordedCrea
 use lifecycle::state::Outline;
 use serde_json::{Value as Json, json};
 
-use crate::wire::ownership::HOUR;
-use crate::wire::script::{Harness, operation};
+use crate::script::{HOUR, Harness, operation};
 
 const ROLE: &str = "arn:aws:iam::111122223333:role/service-role/agent";
 const CALLER: &str = "arn:aws:sts::111122223333:assumed-role/deploy/ci";

@@ -4,7 +4,6 @@ mod clock;
 mod grants;
 mod own_changes;
 mod passing_conditions;
-mod status;
 mod turns;
 
 use std::time::Duration;
@@ -14,10 +13,9 @@ use lifecycle::cloud::{CloudControl as _, Operation, RecordedCreate};
 use lifecycle::state::Outline;
 use serde_json::json;
 
-use super::models;
-use super::ownership::HOUR;
-use super::script::{Harness, URN, operation};
+use super::script::{HOUR, Harness, URN, operation};
 use crate::support::calls;
+use crate::support::models;
 
 /// Creates a resource whose handler has a timeout of two minutes. Returns the id or the error, and the seconds taken.
 async fn create_with_short_handler(script: &str, timeout: Option<Duration>) -> (String, f64) {

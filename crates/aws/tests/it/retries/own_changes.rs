@@ -7,8 +7,7 @@ use lifecycle::state::Outline;
 use serde_json::json;
 use tokio::time::sleep;
 
-use crate::wire::ownership::HOUR;
-use crate::wire::script::{Harness, operation};
+use crate::script::{HOUR, Harness, operation};
 
 const ROUTE: &str = "route table rtb-1 and network gateway igw-1 belong to different networks";
 /// The schema of `AWS::EC2::EIP` asks for a dependency on the gateway's attachment too.

@@ -6,8 +6,7 @@ use lifecycle::cloud::{CloudControl as _, CreateFailure, RecordedCreate};
 use lifecycle::state::Outline;
 use serde_json::json;
 
-use crate::wire::ownership::HOUR;
-use crate::wire::script::{Harness, operation};
+use crate::script::{HOUR, Harness, operation};
 
 const BUSY: &str = "Unable to complete operation due to concurrent modification. Please try again later.";
 const WRONG_POLICY: &str = "Incorrect S3 bucket policy is detected for bucket: logs";

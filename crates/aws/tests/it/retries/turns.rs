@@ -6,8 +6,7 @@ use lifecycle::cloud::{CloudControl as _, CloudErrorKind, CreateFailure, Operati
 use lifecycle::state::Outline;
 use serde_json::json;
 
-use crate::wire::ownership::HOUR;
-use crate::wire::script::{Harness, operation};
+use crate::script::{HOUR, Harness, operation};
 
 const TARGET: &str = "AWS::BedrockAgentCore::GatewayTarget";
 const SLOW: &str = "create ~10000 SUCCESS@g|t\n";
