@@ -57,7 +57,8 @@ include!(concat!(env!("OUT_DIR"), "/updates.rs"));
 
 /// The rows of a table for one type.
 pub(crate) fn rows(table: &'static [Row], resource: Resource) -> impl Iterator<Item = &'static Row> {
-    table.iter().filter(move |row| row.cfn_type == resource.cfn_type())
+    let cfn_type = resource.cfn_type();
+    table.iter().filter(move |row| row.cfn_type == cfn_type)
 }
 
 /// The paths of a table for one type, with their rows.

@@ -71,7 +71,7 @@ impl Record {
     }
 
     /// Compares [`Self::text_at`] with `text`. In a search, the first bytes nearly always differ, which spares the rest.
-    #[inline]
+    #[inline(always)] // so that a search finds the string table once
     pub(super) fn compare_at(&self, offset: usize, text: &str) -> Ordering {
         let own = self.strings.as_bytes().get(self.span(self.word(offset))).unwrap_or_default();
         own.first().cmp(&text.as_bytes().first()).then_with(|| own.cmp(text.as_bytes()))

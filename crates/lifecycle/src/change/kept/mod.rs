@@ -180,7 +180,8 @@ impl<'a> Edit<'a> {
     }
 
     fn superseded_patterns(self) -> impl Iterator<Item = &'static str> {
-        let rows = SUPERSEDED.iter().filter(move |row| row.cfn_type == self.resource_type.cfn_type());
+        let cfn_type = self.resource_type.cfn_type();
+        let rows = SUPERSEDED.iter().filter(move |row| row.cfn_type == cfn_type);
         rows.filter(move |row| row.when.iter().any(|path| self.sets(path, row.is))).flat_map(|row| row.paths).copied()
     }
 
