@@ -108,12 +108,6 @@ impl Line {
         Self { answered: Some(entry.clone()), ..Self::gone(time, entry.client_token.clone()) }
     }
 
-    /// Whether a file has a complete JSON object that this version does not understand, as opposed to a torn line.
-    pub(super) fn has_unknown_format(text: &[u8]) -> bool {
-        let is_object = |line| serde_json::from_slice::<serde_json::Map<_, _>>(line).is_ok();
-        text.split(|byte| *byte == b'\n').any(|line| Self::parse(line).is_none() && is_object(line))
-    }
-
     fn parse(line: &[u8]) -> Option<Self> {
         let line: Self = serde_json::from_slice(line).ok()?;
         let has_content = line.entry.is_some() || line.gone.is_some();
@@ -126,9 +120,16 @@ impl Line {
         }
     }
 
-    /// Parses a file, skipping torn lines and lines in other formats.
-    pub(super) fn all(text: &[u8]) -> impl Iterator<Item = Self> {
-        text.split(|byte| *byte == b'\n').filter_map(Self::parse)
+    /// Parses a file, skipping torn lines and lines in other formats. Also returns whether it has one of the latter: a
+    /// complete JSON object that this version does not understand.
+    pub(super) fn all(text: &[u8]) -> (Vec<Self>, bool) {
+        let mut has_unknown_format = false;
+        let lines = text.split(|byte| *byte == b'\n').filter_map(|line| {
+            let parsed = Self::parse(line);
+            has_unknown_format |= parsed.is_none() && serde_json::from_slice::<serde_json::Map<_, _>>(line).is_ok();
+            parsed
+        });
+        (lines.collect(), has_unknown_format)
     }
 }
 
@@ -177,7 +178,7 @@ mod tests {
         let lines = [Line { time: 1, entry: Some(entry), ..Line::default() }, Line::gone(2, URN.to_owned())];
         let text = text(&lines);
         assert!(!String::from_utf8_lossy(&text).contains("canary"));
-        assert_eq!(Line::all(&text).collect::<Vec<_>>(), lines);
+        assert_eq!(Line::all(&text).0, lines);
     }
 
     #[test]
@@ -198,11 +199,11 @@ mod tests {
             &good.replace("\"token\"", "\"\""),
             &good.replace("\"began\":1000", "\"began\":-1"),
         ] {
-            let found = Line::all(format!("{bad}\n{good}").as_bytes()).count();
+            let found = Line::all(format!("{bad}\n{good}").as_bytes()).0.len();
             assert_eq!(found, 1, "{}", bad.chars().take(80).collect::<String>());
         }
-        assert_eq!(Line::all(&[0xff; 64]).count(), 0);
-        assert_eq!(Line::all(&good.as_bytes()[..good.len() - 2]).count(), 0);
+        assert_eq!(Line::all(&[0xff; 64]).0.len(), 0);
+        assert_eq!(Line::all(&good.as_bytes()[..good.len() - 2]).0.len(), 0);
     }
 
     #[test]

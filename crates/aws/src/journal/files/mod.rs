@@ -88,12 +88,12 @@ impl Files {
             }
 
             let locked = Locked::acquire(&path, self.lock_target);
-            match (read(&path), locked) {
-                (Ok(text), Some(locked)) if !Line::has_unknown_format(&text) => {
-                    found.exited.extend(Line::all(&text));
+            match (read(&path).map(|text| Line::all(&text)), locked) {
+                (Ok((lines, false)), Some(locked)) => {
+                    found.exited.extend(lines);
                     found.abandoned.push(locked);
                 }
-                (Ok(text), _) => found.running.extend(Line::all(&text)),
+                (Ok((lines, _)), _) => found.running.extend(lines),
                 (Err(error), _) => *moved |= error.kind() == io::ErrorKind::NotFound,
             }
         }
