@@ -141,7 +141,7 @@ impl Search {
 
     fn members(&mut self, inputs: Option<&Map>, live: &mut Map, shape: Shape, parent: &Site<'_>) {
         live.retain(|name, member| {
-            let Some(place) = shape.part(name).filter(|_| may_have_any(member)) else { return true };
+            let Some(place) = may_have_any(member).then(|| shape.part(name)).flatten() else { return true };
             let site = parent.below(name.as_str(), inputs.and_then(|inputs| present(inputs.get(name))));
             !(self.value(member, place, site) && self.removes)
         });

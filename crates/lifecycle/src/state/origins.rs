@@ -78,11 +78,16 @@ impl Origins {
     }
 
     fn follow_members(&self, shape: Shape, (earlier, live): (&Map, &Map), inputs: &Map, cause: Cause) -> Self {
-        let is_output = |name: &str| matches!(shape, Shape::Declared(object) if object.properties.get(name).is_some_and(|property| !property.input()));
-        let members = live.iter().filter(|(name, value)| !value.is_null() && !is_output(name));
-        Self::of_parts(members.filter_map(|(name, live)| {
+        Self::of_parts(live.iter().filter(|(_, live)| !live.is_null()).filter_map(|(name, live)| {
+            let place = match shape {
+                Shape::Declared(object) => match object.member(name) {
+                    (Some(output), _) if !output.input() => return None,
+                    (_, place) => place,
+                },
+                _ => shape.part(name)?,
+            };
             let versions = Versions { earlier: present(earlier.get(name)), live, input: present(inputs.get(name)) };
-            Some((name.clone(), self.part(name).follow_value(shape.part(name)?, versions, cause)))
+            Some((name, self.part(name).follow_value(place, versions, cause)))
         }))
     }
 
@@ -146,12 +151,13 @@ impl Origins {
             let (earlier, input) = (earlier_to_live.first_of(index), input_to_live.first_of(index));
             // After a search that was cut short, an element without a partner need not be one that our write has added.
             let cause = if earlier_to_live.is_cut_short && earlier.is_none() { Cause::Unknown } else { cause };
-            (index.to_string(), origins.follow_value(element, Versions { earlier, live, input }, cause))
+            (index, origins.follow_value(element, Versions { earlier, live, input }, cause))
         }))
     }
 
-    fn of_parts(parts: impl Iterator<Item = (String, Self)>) -> Self {
-        let foreign: BTreeMap<_, _> = parts.filter(|(_, origins)| *origins != Self::Filled).collect();
+    fn of_parts(parts: impl Iterator<Item = (impl ToString, Self)>) -> Self {
+        let foreign = parts.filter(|(_, origins)| *origins != Self::Filled);
+        let foreign = BTreeMap::from_iter(foreign.map(|(name, origins)| (name.to_string(), origins)));
         if foreign.is_empty() { Self::Filled } else { Self::Parts(foreign) }
     }
 }

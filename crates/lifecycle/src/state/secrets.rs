@@ -16,7 +16,7 @@ use crate::model::place::{Object, Place, Shape, present};
 /// If a secret cannot be located, because the shape differs or a list element has no clear match, its container is
 /// marked. So is AWS's copy of a secret in another encoding. `inferred_secrets` has the secrets that have moved elsewhere.
 pub fn mark(inputs: &Map, live: &mut Map, object: Object) {
-    for (name, input) in inputs {
+    for (name, input) in inputs.iter().filter(|(_, input)| input.contains_secret()) {
         if let Some(actual) = live.get_mut(name) {
             mark_value(input, actual, object.member(name).1);
         }

@@ -44,7 +44,9 @@ fn members<'v>(shape: Shape, olds: &'v Map, news: &'v Map, parent: &Position, fo
     let is_disabled = !parent.path.is_empty() && is_disabled(news);
     for (name, old) in olds {
         let new = present(news.get(name));
-        let Some(place) = shape.part(name).filter(|_| !old.is_null() && !is_equal(Some(old), new)) else { continue };
+        let Some(place) = (!old.is_null() && !is_equal(Some(old), new)).then(|| shape.part(name)).flatten() else {
+            continue;
+        };
         if place.is_write_only() || place.is_immutable() || place.marks.covered(Mark::ReadOnly) {
             continue;
         }

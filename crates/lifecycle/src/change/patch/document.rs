@@ -183,7 +183,7 @@ pub(super) fn overlap(one: &str, other: &str) -> bool {
 
 /// Appends a step to a pointer.
 pub(super) fn child(pointer: &str, step: &str) -> String {
-    format!("{pointer}/{}", Token::new(step).encoded())
+    [pointer, "/", Token::new(step).encoded()].concat()
 }
 
 impl fmt::Debug for Patch {

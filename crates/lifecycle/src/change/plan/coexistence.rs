@@ -27,12 +27,12 @@ pub(super) fn conflict(resource: Resource, olds: &Map, news: &Map) -> bool {
         None => EXCLUSIVE_BY_DEFAULT,
     };
     let name = resource.auto_name().and_then(|spec| resource.properties().get(spec.property));
-    paths.iter().filter(|path| name.is_none_or(|name| name.cfn_name() != **path)).any(|path| {
-        let [old, new] = [olds, news].map(|inputs| values_at(inputs, Object::of(resource), path));
-        let taken: HashSet<_> = old.into_iter().filter_map(folded).collect();
+    let (name, object) = (name.map(|name| name.cfn_name()), Object::of(resource));
+    paths.iter().filter(|path| name != Some(**path)).any(|path| {
+        let taken: HashSet<_> = values_at(olds, object, path).into_iter().filter_map(folded).collect();
         let may_be_taken =
             |value: &Value| value.is_unknown() || folded(value).is_some_and(|text| taken.contains(&text));
-        !taken.is_empty() && new.into_iter().any(may_be_taken)
+        !taken.is_empty() && values_at(news, object, path).into_iter().any(may_be_taken)
     })
 }
 

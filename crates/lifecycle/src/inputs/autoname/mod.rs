@@ -263,7 +263,7 @@ fn trim_middle(name: &str, budget: usize) -> String {
 /// `${name}-${alphanum(6)}`.
 pub(crate) fn looks_generated(logical_name: &str, name: &str) -> bool {
     let name = name.strip_suffix(".fifo").unwrap_or(name);
-    random_parts(NameForm::default(), logical_name, name).into_iter().any(looks_random)
+    random_parts(NameForm::default(), logical_name, name).any(looks_random)
 }
 
 /// Like [`looks_generated`], with the type's case, separator and suffix. Also accepts a random part that a length limit
@@ -277,12 +277,9 @@ pub fn looks_generated_by(spec: AutoName, logical_name: &str, name: &str) -> boo
     let is_zonal = without_suffix.ends_with("--x-s3") || without_suffix.ends_with("--xa-s3");
     let without_suffix =
         if is_zonal { without_suffix.rsplitn(3, "--").last().unwrap_or(without_suffix) } else { without_suffix };
-    let mut parts = random_parts(spec.form, logical_name, without_suffix);
-    if spec.form != NameForm::default() {
-        // The name may predate the restriction, if the service accepted it anyway.
-        parts.extend(random_parts(NameForm::default(), logical_name, without_suffix));
-    }
-    parts.into_iter().any(|random| match random.len() {
+    // The name may predate the restriction, if the service accepted it anyway.
+    let forms = std::iter::once(spec.form).chain((spec.form != NameForm::default()).then(NameForm::default));
+    forms.flat_map(|form| random_parts(form, logical_name, without_suffix)).any(|random| match random.len() {
         1..RANDOM_LENGTH => is_limit(spec.max_length),
         _ => looks_random(random) || is_limit(spec.max_length) || is_limit(spec.min_length),
     })
@@ -294,13 +291,12 @@ pub fn has_generated_name(spec: AutoName, urn: &Urn, inputs: &Map) -> bool {
     name.is_some_and(|name| looks_generated_by(spec, urn.name(), name))
 }
 
-/// Applies [`random_part`] to every possible stem.
-fn random_parts<'n>(form: NameForm, logical_name: &str, name: &'n str) -> Vec<&'n str> {
+/// Applies [`random_part`] to every possible stem. The first is the logical name, which mostly spares the others.
+fn random_parts<'n>(form: NameForm, logical_name: &str, name: &'n str) -> impl Iterator<Item = &'n str> {
+    let others = std::iter::once_with(move || variants(form, logical_name).into_iter().skip(1)).flatten();
     // A random part ends the name, so most explicit names need no stems.
-    if !name.ends_with(is_lowercase_hex) {
-        return Vec::new();
-    }
-    variants(form, logical_name).iter().filter_map(|stem| random_part(form, stem, name)).collect()
+    let stems = name.ends_with(is_lowercase_hex).then(|| std::iter::once(logical_name.to_owned()).chain(others));
+    stems.into_iter().flatten().filter_map(move |stem| random_part(form, &stem, name))
 }
 
 /// Returns the non-empty hexadecimal suffix that follows a generated prefix.

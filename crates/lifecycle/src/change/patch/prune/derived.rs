@@ -113,13 +113,21 @@ pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) {
 
 fn members(patch: &mut Patch, object: Object, given: &Map, actual: LiveObject<'_>) {
     let is_nested = !patch.is_at_root();
-    let written: Vec<Property> = sources(object, given)
+    let written: Vec<Property> = is_nested
+        .then(|| sources(object, given))
+        .into_iter()
+        .flatten()
         .map(|(source, _)| source)
-        .filter(|source| is_nested && !object.place(*source).is_write_only())
+        .filter(|source| !object.place(*source).is_write_only())
         .filter(|source| patch.at(source.cfn_name(), |patch| patch.is_set()))
         .collect();
 
-    for property in actual.live.keys().filter_map(|name| object.properties.get(name)) {
+    let may_change = |(name, live): &(&String, &Value)| {
+        !written.is_empty()
+            || matches!(live, Value::Object(_) | Value::Array(_))
+            || is_redundant_encoding(name, given, actual.live)
+    };
+    for property in actual.live.iter().filter(may_change).filter_map(|(name, _)| object.properties.get(name)) {
         let name = property.name();
         let place = object.place(property);
         let Some(found) = actual.get(property.cfn_name(), name) else { continue };

@@ -215,11 +215,12 @@ impl Repair<'_> {
         let given = values.given.unwrap_or(&none);
 
         for property in object.properties.iter() {
-            let name = property.name();
             let cfn_name = property.cfn_name();
-            let Some(json) = members.get_mut(cfn_name) else { continue };
-            let given = present(given.get(name));
-            let patched = values.patched.get(name).unwrap_or(&Value::Null);
+            // A scalar has nothing to repair unless it is empty.
+            let may_change = |json: &&mut Json| json.is_array() || json.is_object() || is_empty(json);
+            let Some(json) = members.get_mut(cfn_name).filter(may_change) else { continue };
+            let given = present(given.get(property.name()));
+            let patched = values.patched.get(property.name()).unwrap_or(&Value::Null);
 
             let outcome = self.value(object.place(property), site.member(cfn_name), json, Values { given, patched });
             // A required value can be removed only with its parent.
