@@ -39,7 +39,7 @@ pub trait Records: Sync {
     /// Whether the caller is the engine, and the provider resource is in its state.
     fn is_deployment(&self) -> bool;
 
-    /// Identifies the run in each of its processes. Other callers than the engine have none.
+    /// Identifies the run in each of its processes. Other callers than the engine have none, and so no drift job.
     fn id(&self) -> Option<String>;
 
     /// The generated name that an interrupted create of this resource has sent as `property`.

@@ -9,7 +9,6 @@ use lifecycle::model::{Object, ResourceType};
 use lifecycle::state::secret_map_keys;
 use lifecycle::{ChangeKind, DiffResult};
 use protocol::pulumirpc::diff_response::DiffChanges;
-use protocol::pulumirpc::property_diff::Kind;
 use protocol::pulumirpc::{DiffResponse, PropertyDiff};
 use value::{Map, PropertyPath, Segment, Value};
 
@@ -18,7 +17,7 @@ pub(super) fn result(result: &DiffResult) -> DiffResponse {
     let is_changed = result.record_only || !result.outputs.is_empty();
     let mut response = response(&result.detailed, &result.replaces, is_changed, result.delete_before_replace);
     for (path, change) in &result.outputs {
-        let diff = PropertyDiff { kind: kind(*change).into(), input_diff: false };
+        let diff = PropertyDiff { kind: *change as i32, input_diff: false };
         response.detailed_diff.entry(path.clone()).or_insert(diff);
         if let Err(at) = response.diffs.binary_search(&top_level(path)) {
             response.diffs.insert(at, top_level(path));
@@ -77,7 +76,7 @@ fn response(
         diffs: diffs.into_iter().collect(),
         detailed_diff: detailed
             .iter()
-            .map(|(path, kind)| (path.clone(), PropertyDiff { kind: self::kind(*kind).into(), input_diff: true }))
+            .map(|(path, kind)| (path.clone(), PropertyDiff { kind: *kind as i32, input_diff: true }))
             .collect(),
         has_detailed_diff: !detailed.is_empty(),
     }
@@ -91,19 +90,10 @@ fn top_level(path: &str) -> String {
     }
 }
 
-fn kind(kind: ChangeKind) -> Kind {
-    match kind {
-        ChangeKind::Add => Kind::Add,
-        ChangeKind::AddReplace => Kind::AddReplace,
-        ChangeKind::Delete => Kind::Delete,
-        ChangeKind::DeleteReplace => Kind::DeleteReplace,
-        ChangeKind::Update => Kind::Update,
-        ChangeKind::UpdateReplace => Kind::UpdateReplace,
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use protocol::pulumirpc::property_diff::Kind;
+
     use super::*;
 
     fn detailed(paths: &[(&str, ChangeKind)]) -> DiffResult {
@@ -125,6 +115,14 @@ mod tests {
         assert_eq!(found.changes, i32::from(DiffChanges::DiffSome));
         assert!(found.has_detailed_diff && found.detailed_diff.values().all(|diff| diff.input_diff));
         assert_eq!(found.detailed_diff[r#"["a.b"].c"#].kind, i32::from(Kind::DeleteReplace));
+    }
+
+    #[test]
+    fn kinds_have_the_numbers_of_the_protocol() {
+        use ChangeKind::{Add, AddReplace, Delete, DeleteReplace, Update, UpdateReplace};
+        for kind in [Add, AddReplace, Delete, DeleteReplace, Update, UpdateReplace] {
+            assert_eq!(Kind::try_from(kind as i32).map(|it| format!("{it:?}")), Ok(format!("{kind:?}")));
+        }
     }
 
     #[test]

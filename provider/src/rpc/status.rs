@@ -161,4 +161,15 @@ mod tests {
         assert!(all_secrets(&[&state, &Some(bytes::Bytes::from_static(b"\xff\xff"))]).is_none());
         assert!(all_secrets(&[&None, &None]).is_some());
     }
+
+    #[test]
+    fn codes_have_the_numbers_of_grpc() {
+        use lifecycle::Code::*;
+        let first = [Unknown, InvalidArgument, NotFound, AlreadyExists, PermissionDenied, ResourceExhausted, Aborted];
+        let second = [FailedPrecondition, Unimplemented, Canceled, DeadlineExceeded, Unauthenticated, Unavailable];
+        for code in first.into_iter().chain(second) {
+            let status = super::failure(lifecycle::Failure::Refused { code, message: String::new() }, &[]);
+            assert_eq!(format!("{:?}", status.code()).replace("Cancelled", "Canceled"), format!("{code:?}"));
+        }
+    }
 }

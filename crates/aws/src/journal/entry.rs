@@ -12,7 +12,7 @@ pub(crate) const LIFETIME: u64 = 35 * 60 * 60;
 /// A create, or an event of a custom resource (see `events`), whose resource is not yet known to be in the state.
 ///
 /// The desired state may contain secrets, so only a short digest is stored.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
     pub(super) format: u32,
     /// The URN of the resource.
@@ -49,15 +49,10 @@ impl Entry {
             format: FORMAT,
             urn: urn.to_owned(),
             type_name: type_name.to_owned(),
-            account: None,
             client_token: client_token.to_owned(),
             digest: digest(client_token, desired),
-            request_token: None,
-            identifier: None,
-            name: None,
             began,
-            provider: None,
-            sent: None,
+            ..Self::default()
         }
     }
 

@@ -360,12 +360,16 @@ pub(crate) fn unsecret_mut(mut value: &mut Value) -> &mut Value {
     value
 }
 
+/// Removes the secret marks at any depth.
+pub(crate) fn reveal(value: &mut Value) {
+    if value.is_secret() {
+        *value = std::mem::take(value).into_unsecret();
+    }
+    value.each_child_mut(reveal);
+}
+
 /// A copy without secret marks at any depth.
 pub fn revealed(members: &Map) -> Map {
-    fn reveal(value: &mut Value) {
-        *value = std::mem::take(value).into_unsecret();
-        value.each_child_mut(reveal);
-    }
     let mut members = members.clone();
     members.values_mut().for_each(reveal);
     members

@@ -136,6 +136,11 @@ impl CheckFailure {
         Self { property: property.into(), reason: reason.into(), kind: FailureKind::Invalid }
     }
 
+    /// Whether it is about the value at the path `outer`, or about a part of that.
+    pub fn is_within(&self, outer: &str) -> bool {
+        self.property.strip_prefix(outer).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+    }
+
     /// Proposes `name` in place of an unknown input.
     pub fn suggest(&mut self, name: &str) {
         self.reason += &format!("; did you mean {name:?}?");
@@ -143,13 +148,13 @@ impl CheckFailure {
     }
 }
 
-/// Kind of one change.
+/// The kind of one change, with its number in Pulumi's protocol.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ChangeKind {
-    Add,
-    AddReplace,
-    Delete,
-    DeleteReplace,
-    Update,
-    UpdateReplace,
+    Add = 0,
+    AddReplace = 1,
+    Delete = 2,
+    DeleteReplace = 3,
+    Update = 4,
+    UpdateReplace = 5,
 }

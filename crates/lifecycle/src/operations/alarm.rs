@@ -17,6 +17,7 @@ use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::requests::ChangeKind;
 use crate::model::row_paths::{self, RowPath};
 use crate::model::shared_lists::{self, SharedList};
+use crate::records::Records;
 use crate::requests::{DiffRequest, DiffResult};
 use crate::state::entry::{DriftNote, StateEntry};
 use crate::state::stored::StoredState;
@@ -34,13 +35,14 @@ impl Lifecycle<'_> {
     /// The note for a refresh that has read `live`. `program` is the engine's copy of the inputs, because the state's
     /// keeps imported values.
     pub(super) fn drift_note(self, id: &str, state: &StoredState, program: &Map, live: &Map) -> Option<DriftNote> {
-        let run = self.run_id()?;
+        let run = self.records?.id()?;
         self.announce_items(id, program, live);
         state.drift_note(&state.unaccepted(self.watched, program, live, None), run)
     }
 
     pub(super) fn has_drift_note(self, entry: &StateEntry) -> bool {
-        entry.has_drift_note() && self.run_id().is_some_and(|run| entry.former_outputs(&run).is_some())
+        entry.has_drift_note()
+            && self.records.and_then(Records::id).is_some_and(|run| entry.former_outputs(&run).is_some())
     }
 
     /// Adds the changes of this run's note to a Diff.
@@ -49,7 +51,12 @@ impl Lifecycle<'_> {
         let ignored = IgnoreChanges::parse(&request.ignore_changes);
         match kind {
             DiffKind::Refresh => {
-                let changes = state.unaccepted(self.watched, &request.news, state.outputs(), self.run_id().as_deref());
+                let changes = state.unaccepted(
+                    self.watched,
+                    &request.news,
+                    state.outputs(),
+                    self.records.and_then(Records::id).as_deref(),
+                );
                 let changes = changes.outside(&ignored);
                 // The engine inverts the kinds of this Diff.
                 for change in &changes.values {
@@ -86,15 +93,12 @@ impl Lifecycle<'_> {
         live: &Map,
         ignored: &IgnoreChanges,
     ) -> Unaccepted {
-        let (Some(records), Some(run_id)) = (self.records, self.run_id()) else { return Unaccepted::default() };
+        let (Some(records), Some(run_id)) = (self.records, self.records.and_then(Records::id)) else {
+            return Unaccepted::default();
+        };
         let mut changes = state.unaccepted(self.watched, program, live, Some(&run_id)).outside(ignored);
         changes.entries.retain(|entry| !records.has_item(entry.list, id, &entry.id));
         changes
-    }
-
-    /// Other callers than the engine have no drift job.
-    fn run_id(self) -> Option<String> {
-        self.records?.id()
     }
 
     /// Tells the run about the entries that this resource adds to the lists of others.

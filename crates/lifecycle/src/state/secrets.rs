@@ -9,7 +9,7 @@ use crate::compare::encodings::are_encodings;
 use crate::compare::hints;
 use crate::compare::pairing::{By, Pairs};
 use crate::diagnostics::redact;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{Object, Place, Shape, present, reveal};
 
 /// Marks the values in `live` whose inputs are secret.
 ///
@@ -121,14 +121,7 @@ pub fn secret_if(is_secret: bool, value: Value) -> Value {
 
 pub(super) fn wrap(value: &mut Value) {
     let mut plain = std::mem::take(value);
-    strip(&mut plain);
+    // The outer mark makes the inner ones redundant.
+    reveal(&mut plain);
     *value = Value::secret(plain);
-}
-
-/// Removes inner marks, which the outer one makes redundant.
-fn strip(value: &mut Value) {
-    if value.is_secret() {
-        *value = std::mem::take(value).into_unsecret();
-    }
-    value.each_child_mut(strip);
 }

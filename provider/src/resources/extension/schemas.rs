@@ -108,21 +108,16 @@ fn combine(embedded: Option<RawReport>, current: Option<RawReport>) -> Vec<Check
         // A new property can also change what its neighbors need.
         (Some(embedded), Some(mut current)) if !embedded.unknown.is_empty() => {
             let doubted = || embedded.findings.iter().map(|finding| &finding.property).chain(&embedded.unknown);
-            current.findings.retain(|finding| doubted().any(|outer| is_within(finding, outer)));
+            current.findings.retain(|finding| doubted().any(|outer| finding.is_within(outer)));
             current.findings
         }
         (Some(mut embedded), Some(current)) => {
-            let is_repeated = |path: &str| current.findings.iter().any(|finding| is_within(finding, path));
+            let is_repeated = |path: &str| current.findings.iter().any(|finding| finding.is_within(path));
             embedded.findings.retain(|it| is_repeated(&it.property) || !current.listed.contains(&it.property));
             embedded.findings
         }
         (embedded, current) => embedded.or(current).unwrap_or_default().findings,
     }
-}
-
-fn is_within(finding: &CheckFailure, outer: &str) -> bool {
-    let rest = finding.property.strip_prefix(outer);
-    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
 
 fn is_unknown_name(finding: &CheckFailure) -> bool {

@@ -40,9 +40,6 @@ pub(super) const VARIABLE: &str = "PULUMI_AWS_NATIVE_RPC_LOG";
 /// Keys of the configuration whose values are secret, marked or not.
 const CREDENTIAL_KEYS: [&str; 3] = ["accessKey", "secretKey", "token"];
 
-/// The fields of Configure's request that hold the configuration.
-const CONFIGURATION_FIELDS: [&str; 2] = ["args", "variables"];
-
 /// Writes the RPC log, if enabled.
 #[derive(Clone, Default)]
 pub(super) struct Recorder(Option<Arc<Log>>);
@@ -195,35 +192,27 @@ fn omit_settings(line: &mut Json) {
 
 /// Registers the credentials in a configuration as secrets.
 fn learn_credentials(request: &Json, redactor: &mut Redactor) {
-    for key in CREDENTIAL_KEYS {
-        let variable = format!("aws-native:config:{key}");
-        for field in CONFIGURATION_FIELDS {
-            for name in [key, variable.as_str()] {
-                if let Some(text) = request[field][name].as_str() {
-                    redactor.learn_text(text);
-                }
-            }
-        }
-    }
+    let values = |key: &str| {
+        let names = [key.to_owned(), format!("aws-native:config:{key}")];
+        ["args", "variables"].into_iter().flat_map(move |field| names.clone().map(|name| &request[field][name]))
+    };
+    CREDENTIAL_KEYS.into_iter().flat_map(values).filter_map(Json::as_str).for_each(|text| redactor.learn_text(text));
 
     // External IDs are often treated as passwords.
     for (key, secret_field) in
         [("assumeRole", "externalId"), ("assumeRoles", "externalId"), ("assumeRoleWithWebIdentity", "webIdentityToken")]
     {
-        for field in CONFIGURATION_FIELDS {
-            for name in [key, &format!("aws-native:config:{key}")] {
-                let role = &request[field][name];
-                let parsed = role.as_str().and_then(|text| serde_json::from_str::<Json>(text).ok());
-                let role = parsed.as_ref().unwrap_or(role);
-                let roles = role.as_array().map_or(std::slice::from_ref(role), Vec::as_slice);
-                let fields = roles.iter().filter_map(Json::as_object).flatten();
-                for text in
-                    fields.filter_map(|(name, value)| value.as_str().filter(|_| keys::is_spelling(name, secret_field)))
-                {
-                    redactor.learn_text(text);
-                    // The provider trims tokens before using them.
-                    redactor.learn_text(text.trim());
-                }
+        for role in values(key) {
+            let parsed = role.as_str().and_then(|text| serde_json::from_str::<Json>(text).ok());
+            let role = parsed.as_ref().unwrap_or(role);
+            let roles = role.as_array().map_or(std::slice::from_ref(role), Vec::as_slice);
+            let fields = roles.iter().filter_map(Json::as_object).flatten();
+            for text in
+                fields.filter_map(|(name, value)| value.as_str().filter(|_| keys::is_spelling(name, secret_field)))
+            {
+                redactor.learn_text(text);
+                // The provider trims tokens before using them.
+                redactor.learn_text(text.trim());
             }
         }
     }

@@ -112,11 +112,7 @@ impl Findings {
             found.doubts.extend(walk::walk(resource, inputs, schema, given.generated));
         }
         for kinds::Mistyped { property, failures } in mistyped {
-            let is_inside = |doubt: &mut Finding| {
-                let rest = doubt.message.property.strip_prefix(&property);
-                rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
-            };
-            if found.doubts.extract_if(.., is_inside).count() > 0 {
+            if found.doubts.extract_if(.., |doubt| doubt.message.is_within(&property)).count() > 0 {
                 found.doubts.extend(failures);
             }
         }

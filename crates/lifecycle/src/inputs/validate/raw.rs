@@ -12,6 +12,7 @@ use super::path::{Path, Step};
 use super::schema::{Node, Schema};
 use super::{outdated, walk};
 use crate::diagnostics::suggest::closest;
+use crate::model::place::reveal;
 use crate::model::requests::{CheckFailure, FailureKind};
 
 /// The result of the validation.
@@ -39,11 +40,6 @@ pub fn validate(schema: &Schema, input: &str, olds: Option<&Value>, news: &Value
     findings.sort_by(|one, other| one.reason.cmp(&other.reason));
     findings.dedup();
     Report { findings, unknown, listed }
-}
-
-fn reveal(value: &mut Value) {
-    *value = std::mem::take(value).into_unsecret();
-    value.each_child_mut(reveal);
 }
 
 fn findings(schema: &Schema, input: &str, properties: &Value) -> (Vec<Finding>, Vec<String>) {
