@@ -152,12 +152,6 @@ impl Inventory {
     pub async fn enabled_regions(&self) -> Result<Vec<String>, Failure> {
         Box::pin(self.services.regions()).await.map_err(|error| error.into_failure("failed to list the regions"))
     }
-
-    /// Whether resources of a CloudFormation type belong to no region.
-    #[must_use]
-    pub fn is_global(type_name: &str) -> bool {
-        lifecycle::model::existence::is_global(type_name)
-    }
 }
 
 fn unsent(operation: &'static str, reason: &str) -> RequestError {

@@ -14,7 +14,7 @@ impl Provider {
         let configured = self.configured()?;
         let failed = |failure| status::failure(failure, &[&request.query]);
         let (limit, page_size) = (count("limit", request.limit)?, count("page_size", request.page_size)?);
-        let resolved = self.resolve_token(&request.token, "resource").await;
+        let resolved = self.resolve_token(&request.token, "resource", None, None).await;
         let resolved = resolved.map_err(|unknown| Status::invalid_argument(unknown.message()))?;
         let Kind::Standard(resource_type) = resolved.kind else {
             return Err(failed(list::unsupported(&request.token)));

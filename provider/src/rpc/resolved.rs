@@ -74,7 +74,7 @@ impl Provider {
 
         let mut schemas = schemas.into_iter();
         let first = schemas.next().or_else(|| run.registry.recall(urn.as_str()));
-        let mut resolved = self.resolve_with(token, noun, first, damage).await?;
+        let mut resolved = self.resolve_token(token, noun, first, damage).await?;
         if let Kind::Standard(it) = &mut resolved.kind {
             // An earlier schema may have an input that this call removes.
             it.resource = schemas.fold(it.resource, |merged, other| registry::graft(merged, other.resource));
@@ -84,12 +84,8 @@ impl Provider {
         Ok(resolved)
     }
 
-    /// The same for a call without a resource.
-    pub(super) async fn resolve_token(&self, token: &str, noun: &str) -> Result<Resolved<'_>, Status> {
-        self.resolve_with(token, noun, None, None).await
-    }
-
-    async fn resolve_with(
+    /// The same without a URN. `damage` says why a stored schema could not be read.
+    pub(super) async fn resolve_token(
         &self,
         token: &str,
         noun: &str,

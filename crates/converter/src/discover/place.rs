@@ -1,6 +1,6 @@
 //! Finds the account and the region that a resource's own ARN or owner names.
 
-use aws::Inventory;
+use lifecycle::model::existence;
 use lifecycle::model::row_paths::MODEL_BUCKET_DOMAIN;
 use serde_json::Value as Json;
 
@@ -44,7 +44,7 @@ pub(super) fn is_elsewhere(found: &Found, model: &Json, region: &str) -> bool {
     let of_bucket = || model[MODEL_BUCKET_DOMAIN.path].as_str()?.rsplit_once(".s3.")?.1.split('.').next();
     let of_arn = || found.arn(model).filter(|_| service(found.type_name()) != "SNS")?.split(':').nth(3);
     let own = of_bucket().or_else(of_arn).filter(|it| generated::regions().contains(it));
-    found.origin.is_redirected || (own.is_some_and(|it| it != region) && !Inventory::is_global(found.type_name()))
+    found.origin.is_redirected || (own.is_some_and(|it| it != region) && !existence::is_global(found.type_name()))
 }
 
 #[cfg(test)]

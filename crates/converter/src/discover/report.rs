@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use aws::Inventory;
+use lifecycle::model::existence;
 use serde_json::{Value as Json, json};
 
 use super::Discovery;
@@ -203,7 +203,7 @@ impl Discovery {
         }
 
         if let Some(message) = self.denied_regions()
-            && self.kept().any(|it| Inventory::is_global(self.records[it].found.type_name()))
+            && self.kept().any(|it| existence::is_global(self.records[it].found.type_name()))
         {
             let help = "if a stack there is older than the policy, remove its global resources, such as roles, from the program";
             diagnostics.report(warning(None, message, help));

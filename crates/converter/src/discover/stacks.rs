@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use aws::Inventory;
+use lifecycle::model::existence;
 use serde_json::Value as Json;
 
 use super::found::Found;
@@ -11,7 +11,7 @@ use crate::physical_id;
 
 /// Whether a stack of another region can own a resource of this type.
 pub(super) fn spans_regions(type_name: &str) -> bool {
-    Inventory::is_global(type_name) || ["AWS::DynamoDB::GlobalTable", "AWS::DynamoDB::Table"].contains(&type_name)
+    existence::is_global(type_name) || ["AWS::DynamoDB::GlobalTable", "AWS::DynamoDB::Table"].contains(&type_name)
 }
 
 /// The resources of one stack.

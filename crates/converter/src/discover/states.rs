@@ -5,8 +5,8 @@ use std::fs::File;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
-use aws::Inventory;
 use lifecycle::compare::{is_arn, same_resource};
+use lifecycle::model::existence;
 use lifecycle::state::Whereabouts;
 use metadata::view::Operation;
 use serde::Deserialize;
@@ -217,7 +217,7 @@ impl Listed {
 }
 
 fn spans_regions(type_name: &str, listed: &Listed) -> bool {
-    Inventory::is_global(type_name) || listed.native == Some("AWS::DynamoDB::GlobalTable")
+    existence::is_global(type_name) || listed.native == Some("AWS::DynamoDB::GlobalTable")
 }
 
 /// Whether an id looks like `rtb-0a1b2c3d`.

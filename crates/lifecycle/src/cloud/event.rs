@@ -26,15 +26,15 @@ pub enum Status {
 impl Status {
     /// Reads the wire name.
     pub fn parse(text: &str) -> Self {
-        match text {
-            "PENDING" => Self::Pending,
-            "IN_PROGRESS" => Self::InProgress,
-            "SUCCESS" => Self::Success,
-            "FAILED" => Self::Failed,
-            "CANCEL_IN_PROGRESS" => Self::CancelInProgress,
-            "CANCEL_COMPLETE" => Self::CancelComplete,
-            other => Self::Other(other.to_owned()),
-        }
+        let known = [
+            Self::Pending,
+            Self::InProgress,
+            Self::Success,
+            Self::Failed,
+            Self::CancelInProgress,
+            Self::CancelComplete,
+        ];
+        known.into_iter().find(|status| status.name() == text).unwrap_or_else(|| Self::Other(text.to_owned()))
     }
 
     /// The wire name.

@@ -5,7 +5,6 @@ use lifecycle::change::KEPT_VALUE_RULE;
 use lifecycle::model::existence;
 use lifecycle::state::{ImportMark, InputMarks, count_listed};
 use lifecycle::{Absence, CheckFailure, CheckRequest, CheckResult, Failure, Settings};
-use value::Map;
 
 use crate::claims::Fact;
 use crate::registry::Unanswered;
@@ -87,8 +86,9 @@ impl Memory {
         if let Some(stack) = stack.filter(|stack| stack.records.claims.is_engine()) {
             let (seen, findings) = (Seen::Inputs(olds.unwrap_or_default()), std::mem::take(&mut checked.findings));
             stack.step(urn, |step| (step.seen, step.findings) = (Some(seen), findings));
-            if !is_new && import.is_none() && stack.is_deployment() {
-                mark_as_listed(kind, &mut checked.inputs);
+            // The mark shows that a program has supplied these inputs for an existing resource.
+            if let (Kind::Standard(it), None, false, true) = (kind, import, is_new, stack.is_deployment()) {
+                InputMarks { import, listed: count_listed(it.cfn_type(), &checked.inputs) }.put(&mut checked.inputs);
             }
         }
         Ok(checked)
@@ -123,12 +123,5 @@ impl Stack<'_> {
     /// deleted, so a finding must not stop it.
     fn has_judged(self, request: &CheckRequest) -> bool {
         request.olds.is_none() && self.step(&request.urn, |step| step.plan().is_some())
-    }
-}
-
-/// Shows that a program has supplied these inputs for an existing resource.
-fn mark_as_listed(kind: Kind, inputs: &mut Map) {
-    if let Kind::Standard(it) = kind {
-        InputMarks { import: None, listed: count_listed(it.cfn_type(), inputs) }.put(inputs);
     }
 }
