@@ -46,12 +46,8 @@ impl Provider {
     /// Returns a provider's inputs, with the stack's `aws-native:*` settings if it is a package's default provider.
     pub(super) fn with_inherited_settings(&self, urn: &str, inputs: &Field) -> Result<Field, Status> {
         let urn = Urn::parse(urn).ok();
-        if urn
-            .as_ref()
-            .and_then(inherit::default_provider_package)
-            .and_then(|name| self.run().packages.get(name))
-            .is_none()
-        {
+        let package = urn.as_ref().and_then(inherit::default_provider_package);
+        if package.and_then(|name| self.run().packages.get(name)).is_none() {
             return Ok(inputs.clone());
         }
         let mut inputs = decode::field(inputs, DecodeOptions::KEEP, "malformed provider configuration")?;

@@ -45,13 +45,7 @@ impl<'a> Mutation<'a> {
 
 impl fmt::Debug for Mutation<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Create { .. } => formatter.debug_struct("Create").field("desired", &Redacted).finish(),
-            Self::Update { identifier, .. } => {
-                formatter.debug_struct("Update").field("identifier", identifier).field("patch", &Redacted).finish()
-            }
-            Self::Delete { identifier } => formatter.debug_struct("Delete").field("identifier", identifier).finish(),
-        }
+        formatter.debug_tuple(self.call()).field(&self.identifier()).field(&Redacted).finish()
     }
 }
 

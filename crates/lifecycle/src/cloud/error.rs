@@ -122,25 +122,17 @@ impl fmt::Debug for CreateFailure {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Nothing(error) => formatter.debug_tuple("Nothing").field(error).finish(),
-            Self::Partial { identifier, model, error } => formatter
-                .debug_struct("Partial")
-                .field("identifier", identifier)
-                .field("model", &model.as_ref().map(|_| Redacted))
-                .field("error", error)
-                .finish(),
+            Self::Partial { identifier, error, .. } => {
+                write!(formatter, "Partial({identifier:?}, {Redacted:?}, {error:?})")
+            }
         }
     }
 }
 
 impl fmt::Debug for UpdateFailure {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter
-            .debug_struct("UpdateFailure")
-            .field("model", &self.model.as_ref().map(|_| Redacted))
-            .field("unsettled", &self.unsettled)
-            .field("open_request", &self.open_request)
-            .field("error", &self.error)
-            .finish()
+        let Self { unsettled, open_request, error, .. } = self;
+        write!(formatter, "UpdateFailure({Redacted:?}, {unsettled}, {open_request:?}, {error:?})")
     }
 }
 
