@@ -1,4 +1,4 @@
-//! Decodes Check for the [stack](crate::stack), and encodes its result.
+//! Decodes Check, resolves its schema and assets, calls the [stack's rules](crate::stack), and reports the result.
 
 use std::fs::File;
 use std::io::{self, Read as _};
@@ -32,6 +32,7 @@ impl Provider {
         let CheckRequest { urn, olds, news, .. } = &mut check.request;
         let olds = olds.as_ref().unwrap_or(const { &Map::new() });
         run.secret_results.mark(news);
+        // The inputs decide whether the type needs a schema from the registry.
         resolved.prefer_built_in(news, olds);
         let (cause, kind) = (resolved.cover(urn, news, olds).await, resolved.kind);
         check.unanswered =
@@ -48,7 +49,7 @@ impl Provider {
             stack.begin_check(kind, &mut check).await.map_err(failed)?;
         }
         let region = stack.map(|stack| stack.region);
-        if let (Kind::Standard(resource_type), []) = (kind, &check.failures[..]) {
+        if let (Kind::Standard(resource_type), true) = (kind, check.failures.is_empty()) {
             offered_in = self.catalog.alternative_regions(*resource_type, region);
             self.warn(&request.urn, unsupported_type_warning(*resource_type).as_slice()).await;
         }

@@ -140,11 +140,7 @@ pub trait Api: Send + Sync {
         client_token: &str,
     ) -> impl Future<Output = Result<Event, RequestError>> + Send;
 
-    /// Calls GetResourceRequestStatus, which also reports hooks.
-    ///
-    /// # Errors
-    ///
-    /// The poll failed. The operation is unaffected.
+    /// Calls GetResourceRequestStatus, which also reports hooks. An error does not affect the operation.
     fn status(&self, request_token: &str) -> impl Future<Output = Result<Event, RequestError>> + Send;
 
     /// Calls GetResource. Returns the primary identifier if the response has one, and the model as JSON.
@@ -165,11 +161,7 @@ pub trait Api: Send + Sync {
     /// ListResourceRequests failed, for example for lack of permission.
     fn requests(&self) -> impl Future<Output = Result<Vec<Event>, RequestError>> + Send;
 
-    /// CancelResourceRequest.
-    ///
-    /// # Errors
-    ///
-    /// The operation could not be stopped.
+    /// Calls CancelResourceRequest, which fails if the operation cannot be stopped.
     fn cancel(&self, request_token: &str) -> impl Future<Output = Result<(), RequestError>> + Send;
 }
 

@@ -104,6 +104,7 @@ impl From<Failure> for UpdateError {
 }
 
 impl<'a, T: CloudControl> Updater<'a, T> {
+    /// An early return stores no state. An [`End`] stores one, even if it is that of a failure.
     async fn run(&self) -> Result<StateEntry, UpdateError> {
         let awaited = self.await_open_request().await?;
         let model = self.read().await?;

@@ -27,29 +27,34 @@ impl StateEntry {
 
     /// Returns the outputs for the engine to store. A key is omitted if it has its default.
     pub fn encode(self, placement: Placement) -> Map {
+        #[rustfmt::skip] // It names every field, so that the compiler asks for a new one.
+        let Self {
+            resource_type: (), outputs: mut stored, inputs, created_at, source, lacks_write_only, last_write, expected,
+            unapplied, is_unapplied_secret, is_written, origins, are_origins_secret, pending, unsent, program_values,
+            guarded, drift_note, default_tags, ownership,
+        } = self;
         let list = |names: Vec<String>| (!names.is_empty()).then(|| names.into_iter().map(Value::from).collect());
         let envelope = |members: Map| (!members.is_empty()).then(|| Value::secret(members));
         let note = |DriftNote { run, former }| Value::object([(RUN, run.into()), (FORMER, former.into())]);
-        let origins = (self.origins != Origins::Foreign).then(|| self.origins.serialize());
+        let origins = (origins != Origins::Foreign).then(|| origins.serialize());
 
-        let mut stored = self.outputs;
         stored.extend(members([
-            (keys::INPUTS, self.inputs.map(Value::secret)),
-            (keys::CREATED, self.created_at.map(Value::Number)),
-            (keys::UNCLAIMED, flag(self.source == Source::Import)),
-            (keys::IMPORTED, flag(self.lacks_write_only)),
-            (keys::LAST_WRITE, self.last_write.map(|record| Value::secret(record.serialize()))),
-            (keys::EXPECTED, envelope(self.expected)),
-            (keys::UNAPPLIED, list(self.unapplied).map(|paths| secret_if(self.is_unapplied_secret, paths))),
-            (keys::WRITTEN, flag(self.is_written)),
-            (keys::ORIGINS, origins.map(|origins| secret_if(self.are_origins_secret, origins))),
-            (keys::PENDING, self.pending.encode()),
-            (keys::UNSENT, self.unsent.map(|names| list(Vec::from_iter(names)).unwrap_or(Value::Bool(true)))),
-            (keys::PROGRAM_VALUES, envelope(self.program_values)),
-            (keys::GUARDED, list(Vec::from_iter(self.guarded))),
-            (keys::DRIFT_NOTE, self.drift_note.map(note).map(Value::secret)),
-            (keys::DEFAULT_TAGS, self.default_tags.map(|keys| keys.into_iter().map(Value::from).collect())),
-            (keys::OWNERSHIP, self.ownership.serialize()),
+            (keys::INPUTS, inputs.map(Value::secret)),
+            (keys::CREATED, created_at.map(Value::Number)),
+            (keys::UNCLAIMED, flag(source == Source::Import)),
+            (keys::IMPORTED, flag(lacks_write_only)),
+            (keys::LAST_WRITE, last_write.map(|record| Value::secret(record.serialize()))),
+            (keys::EXPECTED, envelope(expected)),
+            (keys::UNAPPLIED, list(unapplied).map(|paths| secret_if(is_unapplied_secret, paths))),
+            (keys::WRITTEN, flag(is_written)),
+            (keys::ORIGINS, origins.map(|origins| secret_if(are_origins_secret, origins))),
+            (keys::PENDING, pending.encode()),
+            (keys::UNSENT, unsent.map(|names| list(Vec::from_iter(names)).unwrap_or(Value::Bool(true)))),
+            (keys::PROGRAM_VALUES, envelope(program_values)),
+            (keys::GUARDED, list(Vec::from_iter(guarded))),
+            (keys::DRIFT_NOTE, drift_note.map(note).map(Value::secret)),
+            (keys::DEFAULT_TAGS, default_tags.map(|keys| keys.into_iter().map(Value::from).collect())),
+            (keys::OWNERSHIP, ownership.serialize()),
         ]));
         placement.put(&mut stored);
         stored

@@ -10,7 +10,7 @@
 //! | [`InputMarks`] | the inputs | what shows whether a program has run since |
 //! | [`StoredSchema`] | the inputs | AWS's schema, if the provider lacks the type or an input |
 //!
-//! To remember a new fact, add a field to one of them, a key to `keys`, and a line to its decoder and its encoder.
+//! `docs/dev/recipes.md` has the steps to remember a new fact.
 
 mod codec;
 mod input_marks;
