@@ -271,10 +271,9 @@ impl<'a> Stack<'a> {
 
     /// Runs reads that only a revert or a change of region or account needs. Cancellation is an error, because a canceled
     /// read must not be mistaken for a failed one.
-    async fn cancelable<T>(self, reads: impl Future<Output = T>) -> Result<T, Failure> {
-        match self.cancellation.run_until_cancelled(Box::pin(reads)).await {
-            Some(result) if !self.cancellation.is_cancelled() => Ok(result),
-            _ => Err(Failure::canceled()),
-        }
+    fn cancelable<T>(self, reads: impl Future<Output = T>) -> impl Future<Output = Result<T, Failure>> {
+        // An `async fn` would reserve room for the reads in the future of every call.
+        let reads = self.cancellation.run_until_cancelled(Box::pin(reads));
+        async move { reads.await.filter(|_| !self.cancellation.is_cancelled()).ok_or_else(Failure::canceled) }
     }
 }
